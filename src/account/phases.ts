@@ -33,39 +33,46 @@ export function takeoverFrom(account: Account, cause: Cause): Takeover {
   return { ...takeover, ledger: account.spans.reduce(withSpan, takeover.ledger) };
 }
 
-/** Within one millisecond, the order of two processes' events is arbitrary, so a symptom can follow its own effect. */
-const EFFECTS: Partial<Record<Symptom['of'], readonly Symptom['of'][]>> = {
-  abort: ['health', 'request'],
+type SymptomKind = Symptom['of'] | NonNullable<Symptom['handover']>;
+
+/** The symptoms that each kind can produce at once. */
+const EFFECTS: Partial<Record<SymptomKind, readonly SymptomKind[]>> = {
+  abort: ['health', 'request', 'lock'],
   health: ['request'],
   request: ['lock'],
+  cede: ['demotion'],
+  demotion: ['lock'],
+  close: ['acquisition'],
 };
+
+/** Within one millisecond, the order of two processes' events is arbitrary, so a symptom can follow its own effect. */
+function followsItsEffect({ cause: { guessedFrom: first } }: Takeover, { of, handover, atMs }: Symptom): boolean {
+  const effects = EFFECTS[handover ?? of] ?? [];
+  return first !== undefined && atMs <= first.atMs && effects.some((it) => it === first.of || it === first.handover);
+}
 
 export function begin(account: Account, symptom: Symptom): Account {
   const { running } = account;
   const start = (): Takeover => takeoverFrom(account, causeOf(account, symptom));
   if (running === undefined) return { ...account, running: start() };
-  const { guessedFrom: first } = running.cause;
-  const isItsEffect = first !== undefined && EFFECTS[symptom.of]?.includes(first.of) && symptom.atMs <= first.atMs;
-  return isItsEffect ? { ...account, running: withStart(running, start()) } : account;
+  return followsItsEffect(running, symptom) ? { ...account, running: withStart(running, start()) } : account;
 }
 
 /** A ZKFC that has lost its lock also makes this request, but then the failover has already begun. */
 export function standbyRequested(account: Account, atMs: number): Account {
-  const { running: seen } = account;
-  // A live lab can deliver the NameNode's demotion before the request that caused it.
-  const isLate =
-    seen?.cause.isSymptom === true &&
-    seen.phases.length === 0 &&
-    atMs <= seen.beganMs &&
-    !factsOf(account, seen.from).isActive;
-  if (seen !== undefined && !isLate) return account;
-  const { lock } = account;
+  const { running, lock } = account;
+  const request: Symptom = { of: 'request', handover: 'cede', text: 'graceful failover', atMs };
+  const isGraceful = threatOf(account) === undefined;
+  const begun = (symptom: Symptom, graceful: boolean): Account =>
+    withRunning(begin(account, symptom), (each) => ({ ...each, graceful }));
+  if (running !== undefined)
+    return running.phases.length === 0 && followsItsEffect(running, request) ? begun(request, isGraceful) : account;
   if (lock?.orphanedMs !== undefined && lock.zkfc === activeZkfcOf(account))
     return begin(account, { of: 'lock', text: `${lock.zkfc} lost the lock`, atMs });
-  const isForced = !isLate && lock !== undefined && lock.zkfc !== activeZkfcOf(account);
-  const text = isForced ? `${account.active} was promoted without the lock` : 'graceful failover';
-  const next = begin({ ...account, running: undefined }, { of: 'request', text, atMs });
-  return withRunning(next, (running) => ({ ...running, graceful: !isForced && threatOf(account) === undefined }));
+  const isForced = lock !== undefined && lock.zkfc !== activeZkfcOf(account);
+  return isForced
+    ? begun({ ...request, text: `${account.active} was promoted without the lock` }, false)
+    : begun(request, isGraceful);
 }
 
 /** `target` is the NameNode's id in the configuration, which lacks the prefix of a role in a federated lab. */
@@ -137,12 +144,9 @@ export function sessionExpired(
 
 export function sessionEnded(account: Account, { wallMs, session }: SessionEnd): Account {
   const { lock, running } = account;
-  const first = running?.cause.guessedFrom;
-  // The new lock was reported first, within the same millisecond.
-  if (session !== undefined && session === lock?.former?.session && first?.of === 'session' && wallMs <= first.atMs) {
-    const start = takeoverFrom(account, causeOf(account, releaseOf(lock.former.zkfc, false, wallMs)));
-    return withRunning(account, (each) => withStart(each, start));
-  }
+  // The new lock was reported first.
+  if (running !== undefined && session !== undefined && session === lock?.former?.session)
+    return begin(account, { ...releaseOf(lock.former.zkfc, false, wallMs), handover: 'close' });
   return lock && ownsLock(lock, session, isPast(running, 'detect')) ? lockReleased(account, lock, wallMs) : account;
 }
 
@@ -187,7 +191,7 @@ function avoidableWait(account: Account, atMs: number): Takeover['stoppedZkfc'] 
 
 export function lockCreated(account: Account, zkfc: string, session: bigint | undefined, atMs: number): Account {
   const to = monitoredBy(account, zkfc);
-  let next = begin(account, { of: 'session', text: `${zkfc} acquired the lock`, atMs });
+  let next = begin(account, { of: 'session', handover: 'acquisition', text: `${zkfc} acquired the lock`, atMs });
   // A live lab can deliver the end of the old session after its consequence.
   if (account.lock?.session !== undefined) next = lockReleased(next, account.lock, atMs);
   const { joinedMs = -Infinity } = factsOf(account, zkfc);
@@ -285,9 +289,8 @@ export function promoted(account: Account, to: string, atMs: number): Account {
 
 export function demoted(account: Account, nameNode: string, atMs: number): Account {
   const next = withFacts(account, nameNode, { isActive: false });
-  return nameNode === account.active
-    ? vacated(begin(next, { of: 'request', text: `${nameNode} left the active state`, atMs }), atMs)
-    : next;
+  const demotion: Symptom = { of: 'request', handover: 'demotion', text: `${nameNode} left the active state`, atMs };
+  return nameNode === account.active ? vacated(begin(next, demotion), atMs) : next;
 }
 
 export const vacated = (account: Account, vacantMs: number): Account =>

@@ -8,6 +8,8 @@ export interface Symptom {
    * lock whose session no leader has expired: either a request, or a ZKFC that has given up on ZooKeeper.
    */
   readonly of: 'health' | 'abort' | 'session' | 'request' | 'lock';
+  /** The step of a handover that it is: the ZKFC's request to its NameNode, and so on to the successor's lock. */
+  readonly handover?: 'cede' | 'demotion' | 'close' | 'acquisition';
   readonly text: string;
   readonly atMs: number;
   /** Set if the symptom is itself a disturbance: the end of a process. */

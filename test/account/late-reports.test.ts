@@ -29,6 +29,7 @@ import {
   seen,
   SEND_EDITS,
   SSH,
+  step,
   stopped,
   takeover,
   timedOut,
@@ -96,6 +97,10 @@ test.each([
   ['a request and its demotion coincide', 'graceful failover', 100, standby(100), ceded(100)],
   ['a request follows a demotion', 'nn1 left the active state', 100, standby(100), ceded(101)],
   ['a request and a failed check coincide', 'nn1 failed its health check', 100, unanswered(100), ceded(100)],
+  ['a failed check leads to a request', 'nn1 failed its health check', 9, unanswered(9), standby(9), ceded(9)],
+  ['an expiry leads to a request', 'zkfc1 lost the lock', 9, expiring(9), lockLost(9), standby(9), ceded(9)],
+  ['an abort and the loss of the lock coincide', 'nn1 aborted', 9, lockLost(9), aborted(9, 'nn1')],
+  ['a ZKFC leaves and closes its session', 'zkfc1 lost the lock', 9, left(9), locked(9), closed(9)],
   ['a request and a kill coincide', 'nn1 killed', 100, killed(100, 'nn1'), ceded(100)],
   ['a request follows the release', 'nn1 left the active state', 100, standby(100), left(100), ceded(100)],
   ['a closed session and the new lock coincide', 'the ZooKeeper session of zkfc1 was closed', 9, locked(9), closed(9)],
@@ -115,6 +120,16 @@ test.each([
   ['nn1 failed its health check', 'its return', [released(0), standby(9), takeover(20, 1), killed(200, 'nn1')]],
 ])('a finished failover has the cause "%s" if a kill follows %s', (text, _, entries) => {
   expect(accountAfter(entries).last.cause.text).toBe(text);
+});
+
+test("a drill's failover is graceful in either order of the request and its demotion", () => {
+  const orders = [
+    [ceded(9), standby(9)],
+    [standby(9), ceded(9)],
+  ];
+  const [first, second] = orders.map((events) => accountAfter(step(0, 'failover'), events).running);
+  expect(first).toMatchObject({ graceful: true, cause: { text: 'failover' } });
+  expect(second).toEqual(first);
 });
 
 test('a late cause keeps the phases, and dates the failover from the earlier of kill and symptom', () => {
