@@ -181,8 +181,15 @@ function* checkOutage({ truth, result: { client, startedAtMs, explanation } }) {
   if (gapMs > 2500 && explanation.join().includes('writes continued')) yield 'outage: writes did not continue';
 }
 
-/** Folds the recording as the dashboard does. The phases of every prefix must start the phases of the next. */
-function* checkPrefixes({ entries, map, before, result }, { newAccount, foldEntry, foldObservation }) {
+/**
+ * Folds the recording as the dashboard does. The phases of every prefix must start the phases of the next. With
+ * `hasLateCauses`, a cause can be reported after its effects, which moves the beginning of the first phase.
+ */
+function* checkPrefixes({ entries, map, before, result, hasLateCauses }, { newAccount, foldEntry, foldObservation }) {
+  const isKept = (shown, now, index) =>
+    hasLateCauses && index === 0
+      ? shown.phase === now?.phase && shown.endedMs === now.endedMs
+      : isDeepStrictEqual(shown, now);
   let account = foldObservation(newAccount(map), before);
   const promoted = [];
   for (const entry of entries) {
@@ -191,7 +198,7 @@ function* checkPrefixes({ entries, map, before, result }, { newAccount, foldEntr
     const isPromotion = account.last?.promotedMs !== last?.promotedMs;
     if (isPromotion) promoted.push(account.last);
     const { phases } = (isPromotion ? account.last : account.running) ?? {};
-    if (running && phases && !running.phases.every((ended, index) => isDeepStrictEqual(ended, phases[index])))
+    if (running && phases && !running.phases.every((ended, index) => isKept(ended, phases[index], index)))
       yield `rewritten: a phase changed at ${entry.event?.type}`;
   }
   // Only the runner knows when a step began, so the first phase can differ.

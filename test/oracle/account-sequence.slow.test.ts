@@ -12,10 +12,11 @@ const seeds = [...seedsOf(1, 5), ...HARD_SEEDS];
 
 const trials = trialsOf(async (seed) => {
   const run = await runSequence(seed, runDrill);
-  // A late report of the cause must revise the first phase, so the check that no phase changes gets no entries.
-  const entries = [];
+  // The report and the dashboard both put late events in the order of their times.
+  const entries = run.entries.toSorted((a, b) => a.wallMs - b.wallMs);
+  const judged = { ...run, entries, hasLateCauses: true };
   return {
-    complaints: [...complaintsAboutSequence(run), ...complaintsAbout({ ...run, entries }, account)],
+    complaints: [...complaintsAboutSequence(run), ...complaintsAbout(judged, account)],
     faults: run.episodes.map(({ cause, length }) => `${cause} (${length})`),
     failovers: run.result.failovers.length,
   };
