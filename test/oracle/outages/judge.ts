@@ -12,7 +12,7 @@ const CALL_MS = 2000 + STEP_MS;
 const NOISE_MS = 200;
 /** In a longer gap, the writer has missed an attempt. */
 const MISSED_MS = 1.5 * WRITE_EVERY_MS;
-const VARIANTS = 8;
+const [VARIANTS, VARIANTS_OF_RACE, REPEATS] = [8, 64, 3];
 
 /** The periods without an acknowledgement. */
 export function gapsOf({ acks, startMs, endMs }, leastMs = STEP_MS) {
@@ -76,15 +76,22 @@ async function isRedundant(run, fault, gap, runWithout) {
 
 /**
  * Which ZKFC wins a free lock, and which server a ZKFC talks to, depends on random numbers that any fault shifts. So a
- * verdict is due to chance if the run without the fault contradicts it with other random numbers.
+ * verdict is due to chance if the run without the fault contradicts it with other random numbers. If the run with all
+ * faults does not repeat its own outcome, that outcome may be rare, and it takes more runs to meet it.
  */
 async function isChance(run, fault, gap, runWithout, holds) {
-  for (let variant = 1; variant <= VARIANTS; variant++) {
-    const other = await runWithout([fault.index], variant);
-    const shift = other.startMs - run.startMs;
-    if (!holds(downMsIn(other, { fromMs: gap.fromMs + shift, toMs: gap.toMs + shift }))) return true;
+  async function someVariant(without, count, matches) {
+    for (let variant = 1; variant <= count; variant++) {
+      const other = await runWithout(without, variant);
+      const shift = other.startMs - run.startMs;
+      if (matches(downMsIn(other, { fromMs: gap.fromMs + shift, toMs: gap.toMs + shift }))) return true;
+    }
+    return false;
   }
-  return false;
+  const isContradicted = (count) => someVariant([fault.index], count, (ms) => !holds(ms));
+  if (await isContradicted(VARIANTS)) return true;
+  const isRace = await someVariant([], REPEATS, (ms) => holds(ms) !== holds(gap.toMs - gap.fromMs));
+  return isRace && isContradicted(VARIANTS_OF_RACE);
 }
 
 /** The gaps on both sides of a write that has slipped through are one outage. */

@@ -8,8 +8,8 @@ import { complaintsAboutFaults, complaintsAboutList } from './judge.js';
 import { contradictionsIn, panelWatcher } from './panel.js';
 import { historiesOf, runOutages } from './run.js';
 
-/** Hidden faults, origins of aborts, effects after a repair, slow rolls, a blocked ZKFC and a host without power. */
-const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266];
+/** Hidden faults, origins of aborts, effects after a repair, slow rolls, a blocked ZKFC, a powerless host, a race. */
+const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
 const listedOf = ({ services }, { endMs }) =>
