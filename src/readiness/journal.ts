@@ -1,5 +1,6 @@
 /** Whether the JournalNodes accept the active's edits, and whether a standby can recover and read them. */
 import type { RoleState } from '../observe/cluster-state.js';
+import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import type { ObservableRef } from './conditions.js';
 import { diskProblem, linkProblem, nameProblem, processProblem } from './infrastructure.js';
@@ -124,6 +125,10 @@ export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly
     (_, index) => cluster.active === undefined || !own.some((each) => each?.role === nodes[index]?.id),
   );
   const usable = nodes.filter((_, index) => isUsable(problems[index]));
+  const unusable = nodes.flatMap((node, index) => {
+    const problem = problems[index];
+    return problem === undefined || isUsable(problem) ? [] : { node, problem };
+  });
   return [
     ...concernOf(
       'journal-unresolved',
@@ -131,7 +136,7 @@ export function recoveryConcerns(cluster: Cluster, standby: RoleState): readonly
       { names },
     ),
     ...riskOf('journal-degraded', additional, { detail: marginText(cluster, { voters: nodes }, problems) }),
-    ...gapConcerns(cluster, standby, usable),
+    ...gapConcerns(cluster, standby, usable, unusable),
   ];
 }
 
@@ -198,11 +203,42 @@ function syncProblem(cluster: Cluster, node: RoleState): Problem | undefined {
   return problemOf(node, 'failed', '{} {is|are} out of sync until the next roll', evidence, remedy);
 }
 
+/** A JournalNode that a standby cannot read now. */
+interface UnusableNode {
+  readonly node: RoleState;
+  readonly problem: Problem;
+}
+
+type Segment = NonNullable<RoleState['unreadSegments']>[number];
+
+const segmentWith = (segments: readonly Segment[], txid: bigint): Segment | undefined =>
+  segments.find(({ firstTxid, lastTxid }) => BigInt(firstTxid) <= txid && txid <= BigInt(lastTxid));
+
+const isCorrupted = ({ corruptedFiles = [] }: RoleState, firstTxids: readonly bigint[]): boolean =>
+  corruptedFiles.some((name) => firstTxids.includes(BigInt(/\d+/.exec(name)?.[0] ?? -1)));
+
+/**
+ * Edits count as lost only after every JournalNode that may have them has been asked. This is the step that brings one
+ * back. It names no root cause, because that JournalNode may lack them too.
+ */
+function retrievalStep(unusable: readonly UnusableNode[], txid: bigint): Repair | undefined {
+  const mayHave = ({ node: { formatted, unreadSegments }, problem }: UnusableNode): boolean =>
+    formatted !== false &&
+    problem.remedy.causes?.[0]?.type !== 'storage' &&
+    (unreadSegments === undefined || segmentWith(unreadSegments, txid) !== undefined);
+  const holder = unusable.filter(mayHave).find(({ problem: { remedy } }) => remedy.causes || remedy.transient);
+  if (holder === undefined) return undefined;
+  const { nextStep, command } = holder.problem.remedy;
+  const purpose = `, because ${holder.node.id} may have these edits`;
+  return { nextStep, command, purpose, transient: command === undefined };
+}
+
 /** Follows the finalized segments from the standby's last transaction to the open segment. */
 function gapConcerns(
   { active, isWatched }: Cluster,
   standby: RoleState,
   nodes: readonly RoleState[],
+  unusable: readonly UnusableNode[],
 ): readonly Concern[] {
   if (active === undefined) return [];
   if (active.openSegment === undefined || standby.txid === undefined)
@@ -215,17 +251,19 @@ function gapConcerns(
   const needed = [open];
   const segments = nodes.flatMap(({ unreadSegments = [] }) => unreadSegments);
   while (next < open) {
-    const found = segments.find(({ firstTxid, lastTxid }) => BigInt(firstTxid) <= next && next <= BigInt(lastTxid));
+    const found = segmentWith(segments, next);
     if (found === undefined) {
       // The active reports its new segment before the JournalNodes have finalized the previous one.
       if (!nodes.some(({ txid = '0' }) => BigInt(txid) >= open))
         return [unverified('edits-gap', 'unknown', `${active.id} is rolling its edit log`)];
       const unlisted = nodes.find(({ unreadSegments }) => unreadSegments === undefined);
       const evidence = `No finalized segment on ${idsOf(nodes)} contains transaction ${next}.`;
+      const isOnNoDisk = standby.stored?.missingTxid === `${next}`;
+      const retrieval = isOnNoDisk ? undefined : retrievalStep(unusable, next);
       // With in-progress tailing, the JournalNodes may still serve the edits from memory.
-      const level = standby.config?.namenode?.tailsInProgress ? 'unknown' : 'failed';
+      const level = standby.config?.namenode?.tailsInProgress || retrieval?.transient ? 'unknown' : 'failed';
       const lost = decision(`only ${active.id} still has these edits, so do not restart it before a repair`);
-      const remedy = isWatched ? advise('edits-gap') : { ...lost, condition: 'edits-gap' as const };
+      const remedy = isWatched ? advise('edits-gap') : { ...(retrieval ?? lost), condition: 'edits-gap' as const };
       const gap = problemOf(standby, level, 'edits that {} {needs|need} are missing', evidence, remedy);
       return concernOf('edits-gap', [unlisted ? notObserved(unlisted, 'the segments') : gap], {
         names: { namenode: standby.id },
@@ -234,18 +272,18 @@ function gapConcerns(
     needed.push(BigInt(found.firstTxid));
     next = BigInt(found.lastTxid) + 1n;
   }
-  const damaged = nodes.filter(({ corruptedFiles = [] }) =>
-    corruptedFiles.some((name) => needed.includes(BigInt(/\d+/.exec(name)?.[0] ?? -1))),
-  );
+  const damaged = nodes.filter((node) => isCorrupted(node, needed));
   if (damaged.length === 0) return [];
   const doubt = unverified(
     'edits-gap',
     'unknown',
     `edits that ${standby.id} needs were corrupted on ${idsOf(damaged)}`,
   );
+  const intact = unusable.filter(({ node }) => !isCorrupted(node, needed));
+  const retrieval = retrievalStep(intact, BigInt(standby.txid) + 1n);
   const remedy =
     damaged.length < nodes.length
       ? waitFor(`for ${standby.id} to read them from another JournalNode`)
-      : decision(`only ${active.id} still has these edits, so do not restart it before a repair`);
+      : (retrieval ?? decision(`only ${active.id} still has these edits, so do not restart it before a repair`));
   return [{ ...doubt, remedy }];
 }

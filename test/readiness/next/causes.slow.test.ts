@@ -242,3 +242,24 @@ test.for([
   expect([active, verdict]).toEqual(['nn1', 'not-ready']);
   expect(findings.filter(({ id }) => id === 'no-standby')).toMatchObject([{ roles: ['nn3'], severity }]);
 });
+
+const GAP_BESIDE_JN3 = ['put', 'hdfs dfsadmin -rollEdits', 'disk drop-segment jn1 jn2'];
+const NO_TAILING = { 'dfs.ha.tail-edits.period': '60s' };
+
+test.for([
+  ['pause jn3', 'resume jn3'],
+  ['kill jn3', 'start jn3'],
+  ['net cut nn2 jn3', 'heal f1'],
+  ['kill m3 --power-loss', 'heal'],
+])('after %s, edits that only jn3 has are not given up', async ([fault, command]) => {
+  const cluster = await after([...GAP_BESIDE_JN3, fault], NO_TAILING);
+  const { findings, next } = await observe(cluster);
+  expect(findings[0]).toMatchObject({ id: 'edits-gap', severity: 'not-ready', command });
+  expect(next.nextStep).toMatch(/because jn3 may have these edits\.$/);
+  expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
+});
+
+test('a JournalNode that is down is no hope for edits that its directory lacks', async () => {
+  const cluster = await after([...GAP_BESIDE_JN3, 'disk drop-segment jn3', 'kill jn3'], NO_TAILING);
+  expect((await observe(cluster)).next).toMatchObject({ needsDecision: true });
+});
