@@ -84,6 +84,13 @@ export function twoActives(cluster: Cluster): readonly Concern[] {
   );
 }
 
+/** Without ZKFCs, the end of a wait makes no NameNode active. */
+function withManualPromotion(remedy: Remedy, successor: RoleState | undefined): Remedy {
+  if (!remedy.transient) return remedy;
+  if (remedy.command !== undefined) return { ...remedy, transient: false };
+  return act(`${remedy.nextStep} Then promote ${successor?.id ?? 'a NameNode'}.`);
+}
+
 export function noActive(
   cluster: Cluster,
   ensemble: Ensemble | undefined,
@@ -111,7 +118,8 @@ export function noActive(
   const summary = silent.length === 0 ? 'no NameNode is active' : 'no active NameNode answers';
   const isManual = obstacle === undefined && ensemble === undefined && successor !== undefined;
   const remedyOf = (): Remedy => {
-    if (obstacle !== undefined) return obstacle.remedy;
+    if (obstacle !== undefined)
+      return ensemble === undefined ? withManualPromotion(obstacle.remedy, successor) : obstacle.remedy;
     if (!isManual) return waitForElection(cluster, successor, 'for the failover');
     if (cluster.isWatched) return advise('no-active/manual');
     // haadmin refuses if it cannot ask another NameNode. Here each of those is known to have exited.

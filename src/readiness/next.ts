@@ -8,7 +8,7 @@ import type { Cluster } from './cluster.js';
 import { causeBehind, wholeHostOf } from './hosts.js';
 import { linkProblem, processProblem, startObstacle } from './infrastructure.js';
 import { idsOf, isUsable, type Concern } from './problem.js';
-import type { FindingId, Remedy, RootCause } from './readiness.js';
+import type { ReadinessFinding, Remedy, RootCause } from './readiness.js';
 
 /** One fault has one cause and one step, which covers the whole host and the roles that the fault has made abort. */
 export function withWholeStep(cluster: Cluster, concern: Concern): Concern {
@@ -106,14 +106,20 @@ export function invalidFilesStep({ differingHosts = [], hosts }: ClusterState): 
 
 const repairs = ({ command }: Remedy): boolean => command !== undefined && !command.startsWith('logs ');
 
-type Step = Remedy & { readonly id: FindingId };
+type Step = Remedy & Pick<ReadinessFinding, 'id'> & Partial<Pick<ReadinessFinding, 'nameservice' | 'blocksPromotion'>>;
+
+/** A manual promotion that has to wait is not yet the step. */
+function waitBeforePromotion([first, ...others]: readonly Step[]): Step | undefined {
+  if (first?.id !== 'no-active' || first.command !== undefined) return undefined;
+  return others.find((each) => each.blocksPromotion && each.transient && each.nameservice === first.nameservice);
+}
 
 /** Both lists have the most urgent first. */
 export function nextOf(state: ClusterState, findings: readonly Step[], doubts: readonly Step[]): Remedy | undefined {
   const steps = [...findings, ...doubts];
   // Waiting for a failover is no advice while a fault puts its outcome in doubt.
   const isAwaited = steps[0]?.id === 'no-active' && steps[0].transient;
-  const first = (isAwaited ? doubts.find(repairs) : undefined) ?? steps[0];
+  const first = (isAwaited ? doubts.find(repairs) : waitBeforePromotion(steps)) ?? steps[0];
   if (first === undefined) return undefined;
   const { faults = [] } = state;
   const lasting = faults.filter(({ untilMs }) => untilMs === undefined);

@@ -263,3 +263,21 @@ test('a JournalNode that is down is no hope for edits that its directory lacks',
   const cluster = await after([...GAP_BESIDE_JN3, 'disk drop-segment jn3', 'kill jn3'], NO_TAILING);
   expect((await observe(cluster)).next).toMatchObject({ needsDecision: true });
 });
+
+const REFUSES_IN_SAFE_MODE = {
+  'dfs.ha.nn.not-become-active-in-safemode': 'true',
+  'dfs.namenode.safemode.extension': '30000',
+};
+
+test.for([
+  ['a safe mode', ['hdfs dfsadmin -rollEdits', 'stop namenode', 'start namenode'], REFUSES_IN_SAFE_MODE],
+  ['a cut', ['kill nn1', 'net cut nn2 journalnode --for 30s']],
+  ['a full disk', ['kill nn1', 'disk full nn2 --for 30s']],
+])('with manual failover, the end of %s is not expected to make a NameNode active', async ([, steps, settings]) => {
+  const cluster = await after(['haadmin -transitionToActive nn1', 'put', ...steps], { ...MANUAL, ...settings });
+  const { findings, next } = await observe(cluster);
+  expect(findings[0]).toMatchObject({ id: 'no-active', transient: false });
+  expect(next).toMatchObject(next.command ? { command: 'heal f1' } : { transient: true });
+  await cluster.pass(40_000);
+  expect((await observe(cluster)).next.command).toMatch(/^haadmin -transitionToActive/);
+});
