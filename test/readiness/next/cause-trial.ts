@@ -22,7 +22,7 @@ async function inCopy(seed, work, options = {}) {
 async function unless(cluster, holds, { limitMs = LIMIT_MS, meanwhile = async (_) => {} } = {}) {
   for (let waitedMs = 0; ; ) {
     const now = await observe(cluster);
-    if (holds(now)) return undefined;
+    if (await holds(now)) return undefined;
     if (waitedMs > limitMs) return readinessLine(now, Infinity);
     await meanwhile(now);
     const pauseMs = Math.max(1000, Math.floor(waitedMs / 2));
@@ -56,6 +56,12 @@ function causesIn(headline, finding, { findings }) {
 
 const writerEpochOf = (roles) => Math.max(...roles.map(({ writerEpoch = 0 }) => Number(writerEpoch)));
 
+/** A former active that returns without a journal calls itself active until its next edit, and then aborts. */
+async function survivesWrite(cluster, active) {
+  await cluster.apache(`hdfs dfs -mkdir /write-${cluster.arena.clock.wallMs()}`);
+  return (await observe(cluster)).active === active;
+}
+
 /** Roles that a fault has made abort are started in every experiment, unless they are named as causes themselves. */
 function experiment({ seed, finding, named, isFenceHidden, epoch }, repaired) {
   const left = named.filter((cause) => !repaired.includes(cause)).map(({ target }) => target);
@@ -73,8 +79,11 @@ function experiment({ seed, finding, named, isFenceHidden, epoch }, repaired) {
       if (finding.id === 'no-active' && !cluster.arena.map.automaticFailover) await promote(cluster, roles);
     };
     // Without a full repair, a finding can also vanish because its cause has ended the active's term.
-    const isGone = (now) =>
-      lacks(finding)(now) && (left.length === 0 || finding.id === 'no-active' || now.active === active);
+    const isGone = async (now) =>
+      lacks(finding)(now) &&
+      (finding.id === 'no-active'
+        ? writerEpochOf(now.roles) > epoch || (await survivesWrite(cluster, now.active))
+        : left.length === 0 || now.active === active);
     return unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 ? LIMIT_MS : PARTIAL_LIMIT_MS });
   };
   return inCopy(seed, work, { hasWorkingFence: isFenceHidden || repaired.some(({ type }) => type === 'fencing') });

@@ -4,6 +4,7 @@ import { sleep } from '../../../src/host/host.js';
 import { rolesOf } from '../../../src/observe/cluster-state.js';
 import { isDown } from '../../../src/observe/lab-facts.js';
 import { assessReadiness } from '../../../src/readiness/assess.js';
+import { copyDirectories } from './disks.js';
 
 export async function observe({ arena, run }) {
   const state = await run(() => arena.observe());
@@ -32,6 +33,19 @@ export async function revive(cluster, targets) {
     );
 }
 
+/**
+ * The JournalNode with the newest edits, if `target` is one that lacks the NameNodes' namespace. The printed steps copy
+ * a journal only while a majority runs, so they would also repair the other causes of a lost quorum.
+ */
+function journalSourceFor(target, roles) {
+  const namespaces = roles.flatMap(({ kind, stored }) => (kind === 'namenode' && stored?.namespaceId) || []);
+  const nodes = roles.filter(({ kind }) => kind === 'journalnode');
+  const sources = nodes.filter(({ stored }) => namespaces.includes(stored?.namespaceId));
+  if (!nodes.some((node) => node.id === target && !sources.includes(node))) return undefined;
+  const ahead = (a, b, field) => Number(b[field] ?? 0) - Number(a[field] ?? 0);
+  return sources.toSorted((a, b) => ahead(a, b, 'writerEpoch') || ahead(a, b, 'txid'))[0];
+}
+
 const REPAIRS = {
   fault: (cluster, { target }) => attempt(cluster, async () => cluster.arena.heal([target])),
   async host(cluster, { target }) {
@@ -45,6 +59,12 @@ const REPAIRS = {
   down: (cluster, { target }) => revive(cluster, [target]),
   async storage(cluster, { target }) {
     const { arena } = cluster;
+    const source = journalSourceFor(target, (await observe(cluster)).roles);
+    if (source !== undefined) {
+      await attempt(cluster, () => arena.kill(rolesAt(arena, [target])));
+      copyDirectories(arena, source.id, target);
+      return revive(cluster, [target]);
+    }
     const before = arena.faults();
     const isOwn = ({ rootCauses: [cause] }) => cause?.type === 'storage' && cause.target === target;
     for (let step = 0; step < 8; step++) {
