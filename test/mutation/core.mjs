@@ -12,6 +12,28 @@ const ACCOUNTS = [
   'test/predict/governing',
   'test/oracle/account',
 ];
+const HISTORY = [
+  'test/dashboard/history',
+  'test/dashboard',
+  'test/account/outages',
+  'test/explain/diagnosis/sources',
+  'test/learn/page/narration',
+  'test/oracle/account-sequence',
+  'test/oracle/outages/outages',
+  'test/oracle/headline',
+];
+const READINESS = [
+  'test/readiness',
+  'test/conditions',
+  'test/commands',
+  'test/cluster/host-conf/apply',
+  'test/dashboard/next-step',
+  'test/dashboard/status-text',
+  'test/observe/watched-readiness',
+  'test/observe/set-ups',
+  'test/oracle/readiness',
+  'test/oracle/weights',
+];
 
 /** By folder or file: the beginnings of its tests' paths, the nearest first. */
 export const CORE = {
@@ -24,6 +46,8 @@ export const CORE = {
   'src/drill/kill-active': ['test/drill/kill-active', ...DRILLS],
   'src/drill/runner/write-evidence.ts': DRILLS,
   'src/account': [...ACCOUNTS, ...DRILLS],
+  'src/dashboard/history': HISTORY,
+  'src/readiness': READINESS,
 };
 
 export const folderOf = (source) => Object.keys(CORE).find((path) => source === path || source.startsWith(`${path}/`));
