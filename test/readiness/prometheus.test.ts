@@ -21,3 +21,30 @@ test('each series appears once, and a NameNode that does not answer has no state
 test('label values are escaped', () => {
   expect(samples('a"b\\c\nd').at(-1)).toBe(String.raw`halab_check_timestamp_seconds{cluster="a\"b\\c\nd"} 1.5`);
 });
+
+test('every verdict and HA state has a series, so that an alert can wait for 0 or for 1', () => {
+  const roles = [
+    { ...role, answers: true },
+    { id: 'jn1', kind: 'journalnode', host: 'm1', answers: false },
+  ];
+  const unverified = [{ nameservice: 'ns', id: 'fencing', decisive: false }];
+  const text = prometheusText(
+    'c',
+    { ...state, hosts: [{ roles }] },
+    { verdict: 'not-ready', findings: [], unverified },
+  );
+  expect(text.match(/^halab_.*/gm).map((line) => line.replace('cluster="c",', ''))).toEqual([
+    'halab_readiness_verdict{verdict="ready"} 0',
+    'halab_readiness_verdict{verdict="at-risk"} 0',
+    'halab_readiness_verdict{verdict="not-ready"} 1',
+    'halab_readiness_verdict{verdict="unknown"} 0',
+    'halab_readiness_unverified{nameservice="ns",id="fencing",decisive="false"} 1',
+    'halab_role_up{role="nn1",kind="namenode",host="m1"} 1',
+    'halab_role_up{role="jn1",kind="journalnode",host="m1"} 0',
+    'halab_namenode_state{role="nn1",state="active"} 1',
+    'halab_namenode_state{role="nn1",state="standby"} 0',
+    'halab_namenode_state{role="nn1",state="observer"} 0',
+    'halab_check_timestamp_seconds{cluster="c"} 1.5',
+  ]);
+  expect(text.match(/^# HELP (halab_\w+) \S.*\n# TYPE \1 gauge$/gm)).toHaveLength(6);
+});

@@ -1,0 +1,180 @@
+/** Whether the standby's ZKFC can fence the active, and accepts its breadcrumb. */
+import { cut, link } from '../../account/sequences.js';
+import { cluster, configured, dead, fault, fencing, lockHeldBy, set, TRUE, VACANT, WATCHED } from './states.js';
+import { blocking, doubt, next, NO_WRITES, READY, risk, testVerdicts, WAIT } from './verdicts.js';
+
+const FAILS = { ...TRUE, succeeds: false };
+const SSH = { type: 'ssh', port: 22 };
+const SCRIPT = { type: 'script' };
+const taking = (takesMs) => ({ ...TRUE, takesMs });
+const cannotFence = (reason) => `not ready: zkfc2 cannot fence nn1 (${reason})`;
+const unfenced = (condition) =>
+  blocking('fencing', 'zkfc2', undefined, { condition, consequence: /nn2 is not promoted/ });
+const NEEDS_HOST = risk('fencing-needs-host', 'nn1', undefined, { consequence: /If m1 is lost/ });
+const SLOW = { condition: 'fencing-slow' };
+const MISMATCH = "the breadcrumb's address is not the one that zkfc2 expects";
+const mismatch = (evidence) => blocking('breadcrumb-mismatch', 'zkfc2', undefined, { evidence });
+const breadcrumb = (host, port = 8020) => cluster({ breadcrumbAddress: { host, port } });
+const resolved = (resolvedHosts) => cluster({ resolvedHosts });
+const DEMOTED = [set('nn1', { haState: 'STANDBY', health: 'unhealthy' }), lockHeldBy('nn2')];
+const noActive = (command, more) => blocking('no-active', 'nn1 nn2', command, { ...NO_WRITES, ...more });
+
+testVerdicts([
+  // The methods are tried in order, until one succeeds or hangs.
+  [READY, [fencing(FAILS, TRUE)]],
+  [READY, [fencing(SSH, TRUE)]],
+  [
+    'at risk: the fencing command always fails',
+    [fencing({ ...FAILS, takesMs: 1 }, TRUE)],
+    risk('fencing', 'zkfc2', undefined, SLOW),
+  ],
+  [READY, [fencing(SCRIPT, TRUE)]],
+  [READY, [fencing(TRUE, taking(Infinity))]],
+  [READY, [fencing(TRUE, taking(4000))]],
+  [cannotFence('no fencing method is configured'), [fencing()], unfenced('fencing-fails/not-configured')],
+  [cannotFence('the fencing command always fails'), [fencing(FAILS)], unfenced('fencing-fails/script')],
+  [cannotFence('the fencing command has a comma'), [fencing({ type: 'split' })], unfenced('fencing-fails/comma')],
+  [cannotFence('the fencing command hangs'), [fencing(taking(300_001), TRUE)], unfenced('fencing-fails/unfinished')],
+  ['at risk: the fencing command takes 5 min', [fencing(taking(300_000))], risk('fencing', 'zkfc2', undefined, SLOW)],
+  [
+    'unknown: the fencing command always fails; fencing depends on a script',
+    [fencing(FAILS, SCRIPT)],
+    doubt('fencing'),
+  ],
+  [
+    'unknown: the fencing command has a comma, so it fails on recent releases',
+    [WATCHED, fencing({ type: 'split' })],
+    doubt('fencing'),
+  ],
+  ['unknown: the fencing methods of zkfc2 could not be read', [set('zkfc2', { config: undefined })], doubt('fencing')],
+  [READY, [WATCHED, set('zkfc2', { config: undefined })]],
+  [
+    'unknown: the files and /conf disagree on the fencing methods of zkfc2',
+    [WATCHED, set('zkfc2', { configSource: 'conflict' })],
+    doubt('fencing'),
+  ],
+  ['at risk: zkfc2 cannot reach nn1', [fault(cut('zkfc2', 'nn1'))], risk('fencing', 'nn1', 'heal f1', SLOW)],
+  [
+    'at risk: zkfc2 cannot resolve the host of nn1',
+    [fault(link('unresolved', 'zkfc2', 'm1')), configured('zkfc2', { servers: [{ host: 'm3', port: 2181 }] })],
+    risk('fencing', 'nn1', 'heal f1', SLOW),
+  ],
+
+  // sshfence needs the old active's host.
+  ['at risk: sshfence needs m1 to be up', [fencing(SSH)], NEEDS_HOST],
+  ['at risk: sshfence needs m1 to be up', [fencing(SSH, FAILS)], NEEDS_HOST],
+  [
+    'unknown: sshfence needs port 2222 of m1, which was not probed',
+    [fencing({ ...SSH, port: 2222 })],
+    doubt('fencing'),
+  ],
+  [
+    cannotFence('zkfc2 cannot open connections to sshd on m1'),
+    [fencing(SSH), fault(link('refuse', 'zkfc2', 'm1', { port: 22 }))],
+    blocking('fencing', 'nn1', 'heal f1'),
+  ],
+  [
+    'at risk: zkfc2 cannot open connections to sshd on m1',
+    [fencing(SSH, TRUE), fault(link('refuse', 'zkfc2', 'm1', { port: 22 }))],
+    risk('fencing', 'nn1', 'heal f1', SLOW),
+  ],
+  [
+    cannotFence('zkfc2 cannot resolve the host of sshd on m1'),
+    [
+      fencing(SSH),
+      fault(link('unresolved', 'zkfc2', 'm1')),
+      configured('zkfc2', { servers: [{ host: 'm3', port: 2181 }] }),
+    ],
+    blocking('fencing', 'nn1', 'heal f1'),
+  ],
+  [
+    'unknown: sshfence needs port 22 of m1, which was not probed',
+    [fencing(SSH), dead('zk1 jn1 dn1 zkfc1')],
+    risk('slow-detection', 'zkfc1', 'start zkfc1'),
+    risk('journal-degraded', 'jn1', 'start jn1'),
+    risk('zookeeper-degraded', 'zk1', 'start zk1'),
+    doubt('fencing'),
+  ],
+  [
+    'not ready: no NameNode is active (m1 has no power)',
+    [fencing(SSH), dead('m1', { powerless: true }), lockHeldBy('nn2')],
+    noActive('heal'),
+    blocking('fencing', 'nn1', 'heal'),
+    blocking('no-standby', 'nn1', 'heal'),
+    risk('zookeeper-degraded', 'zk1', 'heal'),
+    risk('journal-degraded', 'jn1', 'heal'),
+  ],
+
+  // A former active that runs obeys transitionToStandby.
+  [
+    'not ready: no NameNode is active (the fencing command always fails); nn1 is down',
+    [VACANT, fencing(FAILS)],
+    noActive('start nn1', { nextStep: /nn1 needs no fencing/ }),
+    blocking('fencing', 'zkfc2', undefined, { blocksPromotion: true }),
+    blocking('no-standby', 'nn1', 'start nn1'),
+  ],
+  [
+    'not ready: no NameNode is active (a promotion is pending)',
+    [DEMOTED, fencing(FAILS)],
+    noActive(undefined, WAIT),
+    risk('standby-unhealthy', 'nn1', 'logs nn1'),
+  ],
+  [
+    'not ready: no NameNode is active (nn1 is unhealthy); zkfc2 cannot fence nn1 (the fencing command always fails)',
+    [DEMOTED, fencing(FAILS), fault(link('refuse', 'zkfc2', 'nn1'))],
+    noActive('logs nn1'),
+    blocking('standby-unhealthy', 'nn1', 'logs nn1'),
+    blocking('fencing', 'zkfc2', undefined),
+    next('heal f1'),
+  ],
+  [
+    'not ready: no NameNode is active (a promotion is pending)',
+    [DEMOTED, lockHeldBy(undefined), fencing(taking(Infinity))],
+    noActive(undefined, WAIT),
+    risk('standby-unhealthy', 'nn1', 'logs nn1'),
+  ],
+  [
+    'not ready: no NameNode is active (the fencing command always fails; the fencing command hangs); nn1 is unhealthy',
+    [DEMOTED, fencing(FAILS, taking(Infinity))],
+    noActive(undefined),
+    blocking('standby-unhealthy', 'nn1', 'logs nn1'),
+    blocking('fencing', 'zkfc2', undefined),
+  ],
+
+  // A ZKFC compares the breadcrumb's IP address and port with those in its own settings.
+  [READY, [cluster({ breadcrumbAddress: undefined })]],
+  [READY, [breadcrumb('M1')]],
+  [READY, [breadcrumb('alias'), configured('zkfc2', { nameNodes: { nn1: { host: 'alias', port: 8020 } } })]],
+  [`not ready: ${MISMATCH}`, [breadcrumb('m1', 8022)], mismatch(/m1:8022.*m1:8020/)],
+  [`not ready: ${MISMATCH}`, [breadcrumb('m2')], mismatch(/m2:8020.*m1:8020/)],
+  [`not ready: ${MISMATCH}`, [configured('zkfc2', { nameNodes: {} })], mismatch(/no address/)],
+  [`not ready: ${MISMATCH}`, [WATCHED, breadcrumb('m1', 8022)], mismatch(/m1:8022/)],
+  [
+    `unknown: ${MISMATCH}`,
+    [WATCHED, breadcrumb('m1', 8022), set('zkfc2', { configSource: 'files' })],
+    doubt('breadcrumb-mismatch'),
+  ],
+  [READY, [WATCHED, breadcrumb('alias'), resolved({ m1: ['192.0.2.9', '192.0.2.1'], alias: ['192.0.2.1'] })]],
+  [
+    `not ready: ${MISMATCH}`,
+    [WATCHED, breadcrumb('alias'), resolved({ m1: ['192.0.2.1'], alias: ['192.0.2.2'] })],
+    mismatch(/alias:8020/),
+  ],
+  [
+    "unknown: m1 and the breadcrumb's alias could not both be resolved",
+    [WATCHED, breadcrumb('alias'), resolved({ m1: ['192.0.2.1'] })],
+    doubt('breadcrumb-mismatch'),
+    next(undefined, /resolve/),
+  ],
+  [
+    "unknown: m1 and the breadcrumb's alias could not both be resolved",
+    [WATCHED, breadcrumb('alias')],
+    doubt('breadcrumb-mismatch'),
+  ],
+  [
+    'unknown: the breadcrumb of nn1 could not be read',
+    [set('zkfc1', { config: undefined }), cluster({ breadcrumbAddress: undefined })],
+    doubt('breadcrumb-mismatch'),
+  ],
+  [READY, [set('zkfc1', { config: undefined }), cluster({ breadcrumb: undefined })]],
+]);
