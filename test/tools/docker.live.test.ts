@@ -25,6 +25,10 @@ const { lab, conf, home, env, shell, shellCommand, halab, calls } = mockMachine(
 });
 const typed = async (line) => (await shell(`cd '${conf}'; exec 2>&1; ${line}`)).out.replace(/[0-9a-f]{64}/g, 'ID');
 const active = async () => (await lab.status()).active;
+const makeActive = async (id) => {
+  const other = id === 'nn1' ? 'nn2' : 'nn1';
+  if ((await active()) !== id) expect(await typed(`hdfs haadmin -failover ${other} ${id}`)).toContain('successful');
+};
 const WAIT = { timeout: 60_000 };
 let started = '';
 
@@ -36,6 +40,7 @@ afterEach(() => expect(calls()).toEqual([]));
 test("up reports the project, and the example's own test passes", async () => {
   expect(started).toMatch(/Compose +\S+compose.yaml, \S+override.yaml\n +Clients +tools\n +Not in lab grafana, hive\n/);
   expect(started).toContain('To change  --compose FILE, or --no-compose\n');
+  await makeActive('nn1');
   expect(await typed('./test-failover.sh')).toMatch(/hdfs-namenode1-1 +Exited \(137\).*PASSED\n$/s);
   expect(await active()).toBe('nn2');
 });
@@ -127,6 +132,7 @@ test('a published port is on localhost in the shell, and not in a container', as
 });
 
 test('logs', async () => {
+  await makeActive('nn2');
   const files = '/var/log/hadoop/*zkfc*.out /var/log/hadoop-hdfs/*zkfc*.log /var/log/hadoop/hdfs/*zkfc*';
   expect(await typed(`docker exec namenode2 sh -c 'grep -hom1 "Trying to make" ${files}'`)).toBe(
     'Trying to make\n'.repeat(3),
@@ -137,6 +143,7 @@ test('logs', async () => {
 });
 
 test('leaving a network cuts a container from those that share no other', async () => {
+  await makeActive('nn2');
   const cuts = () => readFaults(openLab({ dir: lab.dir })).map(({ fault }) => fault.to.join());
   expect(
     await typed('docker network disconnect default namenode2 || docker network disconnect hdfs_default namenode2'),
@@ -168,6 +175,7 @@ test('the advice for a refused command works while a JournalNode is down', async
       .match(/(?<=`)(docker|halab) [^`]+|halab net isolate \S+/g)
       .map((each) => each.replace('NAME', 'datanode1').replace('FILE', 'compose.yaml --compose compose.override.yaml'));
   const state = 'docker inspect -f {{.State.Status}} datanode1';
+  await makeActive('nn1');
   await typed('docker kill journal3');
   const [stop, kill, start] = await advice('docker compose rm datanode1');
   const steps = [stop, start, kill, start].map((each) => `${each} > /dev/null && ${state}`);
@@ -182,8 +190,9 @@ test('the advice for a refused command works while a JournalNode is down', async
 });
 
 const cycle = (option) =>
-  typed(`docker compose --progress quiet down ${option}; { docker ps -aq; docker compose up -d
-    docker exec tools hdfs dfs -test -e /before.txt; echo $?; docker exec tools hdfs dfs -ls -C -d /; } 2> /dev/null`);
+  typed(`docker exec tools hdfs dfs -touchz /marker && docker compose --progress quiet down ${option}
+    { docker ps -aq; docker compose up -d
+    docker exec tools hdfs dfs -test -e /marker; echo $?; docker exec tools hdfs dfs -ls -C -d /; } 2> /dev/null`);
 
 async function storeNamesIn(volume) {
   const volumes = (text) => `${text}\nvolumes: {names: {}, shared: {external: true}}`;
@@ -192,6 +201,7 @@ async function storeNamesIn(volume) {
 }
 
 test('down -v keeps the data if it is on a bind mount or an external volume', async () => {
+  await storeNamesIn('./data');
   expect(await cycle('-v')).toMatch(/^halab: no data was deleted.*nn1.*\/data\b.*\n0\n\/\n$/);
   expect(readFileSync(join(conf, 'data/current/VERSION'), 'utf8')).toBe('real\n');
   await storeNamesIn('shared');
