@@ -5,7 +5,9 @@
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { LabError } from '../base/errors.js';
+import { orElse } from '../base/or-else.js';
 import { BOOK_SERVER, quorumOf } from './plan/hadoop-conf.js';
 import { packageRoot } from '../config/package-root.js';
 import { selectFiles, type Selected } from './plan/select-files.js';
@@ -15,7 +17,7 @@ import { readEnsemble, SAMPLE_ZOO, type EnsembleFiles } from '../config/ensemble
 import { recordPlaces, type Places } from './plan/copy-places.js';
 import { originOf as embeddingOf } from '../config/files.js';
 import { THE_LAB } from '../config/hadoop/for-lab.js';
-import { withoutFiles } from '../config/hadoop/copies.js';
+import { findHadoopDirs, withoutFiles } from '../config/hadoop/copies.js';
 import { loadConfiguration } from '../config/hadoop/read.js';
 import { DISK } from '../config/input-file.js';
 import { zooSource } from '../config/manifests.js';
@@ -27,7 +29,6 @@ import type { SiteSource } from '../config/repository/selection.js';
 import { envFilesIn, parseZoo, readZooText } from '../config/zoo.js';
 import { makeDirectory } from '../host/live/make-directory.js';
 import { countedHosts, countedKeys, type Counted } from './counted.js';
-import { isWithin } from './directory/ownership.js';
 import { copyFile, copySite, type Keys } from './site-copy.js';
 import { ORIGIN_FILE } from './state/state-dir.js';
 
@@ -99,11 +100,21 @@ export function writeClusterFiles(drill: ClusterSource, into: string): string {
   return path;
 }
 
-/** Each is in a directory of its own, because a mounted copy can be outside `root`, or beside another. */
+/**
+ * The written directory is read by a search, which must find every copy, and in this order: the first is the base of
+ * the others. The original paths are kept only if a search of `root` shows that they achieve this.
+ */
 function placesOfCopies(sites: readonly SiteSource[], root: string): readonly string[] {
   const dirs = sites.map(({ dir }) => dir);
-  const areApart = dirs.every((dir) => isWithin(root, dir) && dirs.filter((it) => isWithin(it, dir)).length === 1);
-  return dirs.map((dir, index) => (areApart ? relative(root, dir) : join(`copy${index + 1}`, basename(dir))));
+  const paths = dirs.map((dir) => relative(root, dir));
+  const found = orElse(() => findHadoopDirs(root), []).filter((dir) => dirs.includes(dir));
+  if (isDeepStrictEqual(found, dirs)) return paths;
+  return paths.map((path, index) => {
+    const number = String(index + 1).padStart(String(paths.length).length, '0');
+    // These names may show which role the copy belongs to.
+    const names = path.split('/').filter((name) => name !== '' && name !== '..');
+    return [`copy${number}`, ...names].join('-');
+  });
 }
 
 const QUORUM = 'ha.zookeeper.quorum';

@@ -19,7 +19,10 @@ test.for(seedsOf(1, 200))('the lab is the intended one, seed %i', async (seed) =
   expect(await differencesOf(repository), `halab up ${argument} in ${dir} (${features.join('; ')})`).toEqual([]);
 });
 
-test.for(seedsOf(1, 40))('later starts keep it, seed %i', async (seed) => {
+/** In these, a client's directory precedes the servers' by name. */
+const REGRESSIONS = [112105, 112130, 228589, 228627];
+
+test.for([...new Set([...seedsOf(1, 40), ...REGRESSIONS])])('later starts keep it, seed %i', async (seed) => {
   const { dir, argument, labs } = generateRepository(join(root, 'again'), seed);
   const [first, ...later] = await reopen(dir, argument);
   expect(later).toEqual(labs.length === 1 ? [first, first, first, first] : []);

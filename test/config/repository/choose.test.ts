@@ -242,7 +242,29 @@ test('copies that are mounted from elsewhere are written inside the copy', () =>
   const out = repository({});
   writeClusterFiles(shapedSource({ topology: join(dir, 'docker') }), join(out, 'copy'));
   const written = readdirSync(out, { recursive: true }).filter((name) => name.endsWith('.xml'));
-  expect(written.sort()).toEqual(['copy/copy1/left/hdfs-site.xml', 'copy/copy2/right/hdfs-site.xml']);
+  expect(written.sort()).toEqual(['copy/copy1-left/hdfs-site.xml', 'copy/copy2-right/hdfs-site.xml']);
+});
+
+const mounted = (left, right) => ({
+  ...at(left, ha(1)),
+  ...at(right, ha(2)),
+  'compose.yaml': compose({ left: mounts(left), right: mounts(right) }),
+});
+const numbered = Array.from({ length: 11 }, (_, index) => at(`conf-${index + 10}`, ha(index + 1)));
+
+test.for([
+  ["a client's directory comes first by name", { ...at('a', { ...client(), [MARKER]: '2' }), ...at('b', ha(1)) }],
+  ['a search would skip a directory', mounted('data/left', 'right')],
+  ['a search would skip its last name', mounted('left/data', 'right/data')],
+  ['a search would stop above a directory', mounted('a/b/c/d/left', 'right')],
+  ['there are more than nine', Object.assign(at('a', client()), ...numbered)],
+])("the lab's copy has the same files in the same order if %s", async ([, files]) => {
+  const [dir, out] = [repository(files), join(repository({}), 'copy')];
+  writeClusterFiles(shapedSource({ topology: dir }), out);
+  const markersOf = async (path) => (await draftPlan(path)).copies?.all.map((conf) => conf.get(MARKER));
+  const original = await markersOf(dir);
+  expect(original.length).toBeGreaterThan(1);
+  expect(await markersOf(out)).toEqual(original);
 });
 
 describe('Compose files', () => {
