@@ -118,7 +118,7 @@ export function abortCulprits(account: Account, role: Member, sinceMs: number): 
 function safeModeCulprits(account: Account, nameNode: Member): Some {
   const { safeModeMs = NOW, isKeptSafe } = factsOf(account, nameNode.id);
   if (isKeptSafe) return [];
-  const beganMs = account.last?.beganMs ?? NOW;
+  const { beganMs = NOW, from, cause } = account.last ?? {};
   const isCounting = account.timers.some(({ role, timer }) => role === nameNode.id && timer === 'safe-mode');
   const isMissing: Test = (some) => membersOf(account, 'datanode').some((node) => !reaches(some, nameNode, node));
   const others = pairsOf(account).filter((pair) => pair.nameNode !== nameNode);
@@ -135,6 +135,8 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
     ...(journal.length > 0 ? journal : restart),
     ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
     ...others.flatMap((pair) => reasonsSince(account, beganMs, (some) => isUnfit(account, pair, some))),
+    // The fault for which another one lost the role may have ended before that.
+    ...(cause !== undefined && from !== nameNode.id ? partsOf(account, cause) : []),
   ];
 }
 

@@ -59,13 +59,19 @@ export function progressOf(account: Account): Progress | undefined {
     return { ...at, isUnderWay: false, mayResume, chance: 'maybe' };
   // If an election takes long, the ZKFCs give up and abort.
   const isSafe =
-    account.leaderlessMs === undefined &&
+    !needsElection(account) &&
     reliable.some((each) => canWrite(inForce(account), each) && reachesJournal(account, each, 'yes'));
   const chance = isSafe ? 'yes' : candidates.some((each) => reachesJournal(account, each, 'maybe')) ? 'maybe' : 'no';
   const isLost = factsOf(account, takeover.from).isActive !== true || isHalted(inForce(account), takeover.from);
   const isContested = isLost && candidates.some(({ zkfc }) => !factsOf(account, zkfc).hasLeft);
   const isUnderWay = !mayResume && (reliable.length > 0 || isTrying || isContested || chance === 'no');
   return { ...at, isUnderWay, mayResume, chance };
+}
+
+/** The followers of a leader that is frozen or cut off notice that only after a timeout. */
+function needsElection(account: Account): boolean {
+  const { leader, leaderlessMs } = account;
+  return leaderlessMs !== undefined || (leader !== undefined && !quorumOf(account).some(({ id }) => id === leader));
 }
 
 /** The old active is healthy and has not been asked to cede, so its ZKFC may win the lock back. */
@@ -85,9 +91,7 @@ export function waitOf(
   const { lock, leader, leaderSinceMs = -Infinity } = account;
   const progress = progressOf(account);
   if (progress === undefined || !account.isAutomatic || !hasQuorum(account)) return undefined;
-  const isLeaderLost = leader !== undefined && !quorumOf(account).some(({ id }) => id === leader);
-  if (isLeaderLost || account.leaderlessMs !== undefined)
-    return { kind: 'election', text: 'Waiting for ZooKeeper to elect a leader' };
+  if (needsElection(account)) return { kind: 'election', text: 'Waiting for ZooKeeper to elect a leader' };
   if (lock === undefined) return undefined;
   const silentMs = lockSilentSince(account);
   const text = factsOf(account, lock.zkfc).hasLeft

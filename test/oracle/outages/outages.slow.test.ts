@@ -5,11 +5,13 @@ import { outagesOf } from '../../../src/dashboard/history/outages.js';
 import { DEFAULT_SHAPE } from '../cases.js';
 import { seedsOf, trialsOf } from '../seeds.js';
 import { complaintsAboutFaults, complaintsAboutList } from './judge.js';
-import { contradictionsIn, panelWatcher } from './panel.js';
+import { contradictionsIn, panelWatcher, WRITER_PAUSE_MS } from './panel.js';
 import { historiesOf, runOutages } from './run.js';
 
 /** Hidden faults, origins of aborts, effects after a repair, slow rolls, a blocked ZKFC, a powerless host, a race. */
-const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059];
+const HARD_SEEDS = process.env.ORACLE_SEEDS
+  ? []
+  : [31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
 const listedOf = ({ services }, { endMs }) =>
@@ -39,15 +41,23 @@ test.for(seeds)('the events give every outage, with the faults that prolonged it
   expect(await complaintsAbout(trial, trial.listed), faults).toEqual([]);
 });
 
-test.for(seedsOf(1, 4))('the dashboard lists the same, and its panel is consistent: seed %i', async (seed) => {
+/** An isolated leader, an outage between two writes, and one in which the old active acknowledged a write. */
+const panelSeeds = [...seedsOf(1, 4), ...(process.env.ORACLE_SEEDS ? [] : [340004, 340028, 340034])];
+
+test.for(panelSeeds)('the dashboard lists the same, and its panel is consistent: seed %i', async (seed) => {
   const { listener, watch, panels, screen } = panelWatcher();
   const run = await runOutages(seed, { listener, watch });
   expect(panels.flatMap(contradictionsIn)).toEqual([]);
   expect([...complaintsAboutList(run, listedOf(screen.history, run))]).toEqual([]);
   // The dashboard's writer can wait longer, because it finds the new active by trial.
-  for (const { outage } of outagesOf(screen.history.services, run.endMs))
-    if (outage.to !== undefined && screen.acks.at(-1) > outage.endedMs)
-      expect(outage.measured?.toMs).toBe(screen.acks.find((atMs) => atMs >= outage.endedMs));
+  for (const { outage } of outagesOf(screen.history.services, run.endMs)) {
+    if (outage.to === undefined || !(screen.acks.at(-1) > outage.endedMs)) continue;
+    const next = screen.acks.findIndex((atMs) => atMs >= outage.endedMs);
+    // If the outage ends in its pause between two writes, it has measured nothing. Times are rounded to 1 ms.
+    const sentAfterMs = screen.acks[next - 1] + WRITER_PAUSE_MS - outage.endedMs;
+    const allowed = [...(sentAfterMs <= 1 ? [screen.acks[next]] : []), ...(sentAfterMs >= -1 ? [undefined] : [])];
+    expect(allowed).toContain(outage.measured?.toMs);
+  }
 });
 
 const faults = [

@@ -2,6 +2,7 @@
 import { sleep } from '../../../src/host/host.js';
 import { SimScreen } from '../../dashboard/sim-screen.js';
 
+export const WRITER_PAUSE_MS = 100;
 const SAMPLE_MS = 1500;
 const SIZE = { width: 160, height: 48 };
 
@@ -29,7 +30,7 @@ export function panelWatcher() {
     screen.text({ size: SIZE }).replace(/^[\s\S]*?\n(?=─ [A-Z].*\n)(?!─ Timeline)|─ Timeline[\s\S]*/g, '');
   async function watch(arena) {
     await screen.watch(arena);
-    screen.startWriter({ next: () => sleep(arena.clock, 100) });
+    screen.startWriter({ next: () => sleep(arena.clock, WRITER_PAUSE_MS) });
     const sample = async () => {
       for (; isWatching; await sleep(arena.clock, SAMPLE_MS)) panels.push(panelOf());
     };
