@@ -48,7 +48,6 @@ export class ElectionReader {
   /** Whom it says it is, once it had to. */
   #identity: Credentials | undefined;
   #last: Elected | undefined;
-  #isZkfcDown = false;
   readonly #hasParent: HasParent | undefined;
 
   /** `credentials` are asked for where the nodes turn out to be closed, and never otherwise. */
@@ -69,7 +68,6 @@ export class ElectionReader {
     silent: ReadonlySet<string>,
   ): Promise<Elected> {
     if (!this.#map.automaticFailover) return { lockHolder: undefined, breadcrumb: undefined };
-    this.#isZkfcDown = mappedRoles(this.#map).some(({ kind, id }) => kind === 'zkfc' && silent.has(id));
     try {
       if (this.#server !== undefined && silent.has(this.#server)) this.#drop();
       const limitMs = this.#last === undefined ? FIRST_ANSWERS * timeoutMs : timeoutMs;
@@ -128,8 +126,8 @@ export class ElectionReader {
         }),
       ),
     );
-    // A ZKFC exits if the parent is missing, so there is no need to ask while all of them run.
-    const mayBeMissing = this.#isZkfcDown && lock === undefined && crumb === undefined;
+    // A ZKFC checks the parent only at its start, so it also runs after ZooKeeper has lost its data.
+    const mayBeMissing = lock === undefined && crumb === undefined;
     const isMissing =
       mayBeMissing && !(this.#hasParent?.(this.#server ?? '') ?? (await client.exists(this.#map.electionZnode)));
     return {

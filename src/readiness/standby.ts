@@ -189,6 +189,7 @@ export function controllerProblem(
   );
   return worstOf(
     showing(zkfc.state === 'paused' ? 'zkfc-session-lost' : undefined, processProblem(cluster, zkfc)),
+    zkfc.answers ? storageProblemOf(cluster, zkfc) : undefined,
     linkProblem(cluster, zkfc, nameNode, {
       timeoutMs: zkfc.config?.zkfc?.healthTimeoutMs ?? 0,
       isNew: nameNode !== cluster.active,

@@ -216,12 +216,14 @@ function electionDefects(cluster: Cluster): readonly Defect[] {
   const zkfcs = cluster.ofKind('zkfc');
   const [first] = zkfcs;
   if (cluster.service.electionMissing !== true || cluster.isWatched || first === undefined) return [];
+  // ZooKeeper refuses a client that has seen more transactions than it has.
+  const refused = zkfcs.filter(({ inElection, hasSession }) => inElection && hasSession === false);
   const format = act('Create the election znode.', onHost(first, 'hdfs zkfc -formatZK -nonInteractive'));
   return defect(
     zkfcs,
     () => ['ZooKeeper is not formatted', `The parent znode ${cluster.map.electionZnode} does not exist.`],
     'election-not-formatted',
-    prepared(cluster, { purpose: 'ZooKeeper can be formatted' }, format),
+    prepared(cluster, { purpose: 'ZooKeeper can be formatted', stopped: refused }, format),
   );
 }
 

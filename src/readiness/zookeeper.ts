@@ -63,7 +63,7 @@ export class Ensemble {
   /** What keeps this ZKFC from the servers that belong to the quorum. */
   accessProblem(zkfc: RoleState): Problem | undefined {
     const centre = this.#centre;
-    if (centre === undefined || !this.concerns.every(isUsable)) return undefined;
+    if (centre === undefined || this.concerns.some(({ level }) => level === 'failed')) return undefined;
     const listed = zkfc.config?.zkfc?.servers.map((address) => roleAt(this.#cluster.map, address)?.id);
     const use = { timeoutMs: this.#timeoutMs, isNew: zkfc.hasSession === false, looksUp: true };
     const servers = this.#servers.filter(({ id }) => !listed || listed.includes(id) || listed.includes(undefined));
@@ -72,6 +72,8 @@ export class Ensemble {
       servers.map((server, index) => worstOf(this.#memberProblem(server, centre), links[index])),
       1,
     );
+    // Whatever the state of the ensemble is, it is of no use to a ZKFC that reaches none of its servers.
+    if (!this.concerns.every(isUsable) && limitingOf(links, 1)?.level !== 'failed') return undefined;
     if (!isUsable(best))
       return showing(
         'zkfc-session-lost',

@@ -1,7 +1,8 @@
-/** Finds edits that a NameNode needs at its start and that no JournalNode stores, from the names of their files. */
+/** Finds edits that a NameNode needs at its start and that no JournalNode stores in a readable form. */
 import { parseEditsName } from '../../journal/names.js';
 import type { StoredData } from '../../observe/cluster-state.js';
 import type { RoleStorage } from '../../observe/stored-data.js';
+import { SegmentScanner } from '../../wire/edits/segment/scan.js';
 
 export function addGaps(stored: Map<string, StoredData>, storages: readonly RoleStorage[]): void {
   const namesOf = (each: RoleStorage): readonly string[] =>
@@ -12,15 +13,64 @@ export function addGaps(stored: Map<string, StoredData>, storages: readonly Role
     const journals = storages.filter(
       ({ role }) => role.kind === 'journalnode' && stored.get(role.id)?.namespaceId === own.namespaceId,
     );
-    const missingTxid = firstMissingTxid(namesOf(storage), journals.flatMap(namesOf));
+    const names = namesOf(storage);
+    const missingTxid = firstMissingTxid(names, journals.flatMap(namesOf)) ?? firstCorruptedTxid(names, journals);
     if (missingTxid !== undefined) stored.set(storage.role.id, { ...own, missingTxid });
   }
 }
 
+const ascending = (a: bigint, b: bigint): number => Number(a - b);
+
+const newestImageOf = (nameFiles: readonly string[]): bigint | undefined =>
+  nameFiles
+    .flatMap((name) => /^fsimage_(\d+)$/.exec(name)?.[1] ?? [])
+    .map(BigInt)
+    .sort(ascending)
+    .at(-1);
+
+/** One JournalNode's copy of a segment. Its end is unknown if it is in progress on one that does not answer. */
+interface Copy {
+  readonly firstTxid: bigint;
+  readonly lastTxid: bigint | undefined;
+  readonly firstUnreadable?: bigint;
+}
+
+/** Only the segments that the lab has corrupted are read. They may have been finalized since. */
+function copiesOf(journal: RoleStorage): readonly Copy[] {
+  const { txid, corruptedFiles = [] } = journal.role;
+  const corrupted = corruptedFiles.map((name) => parseEditsName(name)?.firstTxid);
+  return journal.directories.flatMap((at) =>
+    journal.list(`${at}/current`).flatMap((name): Copy[] => {
+      const segment = parseEditsName(name);
+      if (segment === undefined || segment.kind === 'aside') return [];
+      const { firstTxid } = segment;
+      const lastTxid = segment.kind === 'finalized' ? segment.lastTxid : txid === undefined ? undefined : BigInt(txid);
+      const bytes = corrupted.includes(firstTxid) ? journal.read(`${at}/current/${name}`) : undefined;
+      if (bytes === undefined || lastTxid === undefined) return [{ firstTxid, lastTxid }];
+      const scanner = new SegmentScanner();
+      scanner.push(bytes);
+      const next = (scanner.finish().lastTxid ?? firstTxid - 1n) + 1n;
+      return [{ firstTxid, lastTxid, ...(next <= lastTxid && { firstUnreadable: next }) }];
+    }),
+  );
+}
+
+/** The first transaction after the newest image that is corrupt in every copy. */
+function firstCorruptedTxid(nameFiles: readonly string[], journals: readonly RoleStorage[]): string | undefined {
+  const newest = newestImageOf(nameFiles);
+  if (newest === undefined || !journals.some(({ role }) => role.corruptedFiles?.length)) return undefined;
+  const copies = journals.flatMap(copiesOf);
+  const isReadable = (txid: bigint): boolean =>
+    copies.some(
+      ({ firstTxid, lastTxid = txid, firstUnreadable = lastTxid + 1n }) => firstTxid <= txid && txid < firstUnreadable,
+    );
+  const lost = copies.flatMap((each) => each.firstUnreadable ?? []).filter((it) => it > newest && !isReadable(it));
+  return lost.sort(ascending)[0]?.toString();
+}
+
 /** The first missing transaction after the newest image. A segment in progress may hold any later transaction. */
 export function firstMissingTxid(nameFiles: readonly string[], journalFiles: readonly string[]): string | undefined {
-  const images = nameFiles.flatMap((name) => /^fsimage_(\d+)$/.exec(name)?.[1] ?? []).map(BigInt);
-  const [newest] = images.sort((a, b) => Number(b - a));
+  const newest = newestImageOf(nameFiles);
   if (newest === undefined) return undefined;
   let next = newest + 1n;
   const segments = journalFiles.flatMap((name) => parseEditsName(name) ?? []).filter(({ kind }) => kind !== 'aside');

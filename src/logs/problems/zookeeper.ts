@@ -113,6 +113,12 @@ export const ZOOKEEPER_PROBLEMS: readonly KnownProblem[] = [
       'has invalid magic number',
       'CRC check failed',
       'Failed to process transaction type',
+      // halab's server has its own words for these.
+      'complete transactions follow, starting with',
+      'is not a transaction log: it does not begin with ZKLG',
+      'is less than currentEpoch',
+      'does not hold a number',
+      'is corrupt: checksum mismatch',
     ],
     roots: /NoNodeException|NodeExistsException/,
     by,

@@ -63,7 +63,7 @@ async function survivesWrite(cluster, active) {
 }
 
 /** Roles that a fault has made abort are started in every experiment, unless they are named as causes themselves. */
-function experiment({ seed, finding, named, isFenceHidden, epoch }, repaired) {
+function experiment({ seed, finding, named, isFenceHidden, epoch }, repaired, partialLimitMs) {
   const left = named.filter((cause) => !repaired.includes(cause)).map(({ target }) => target);
   const work = async (cluster, { active, roles }) => {
     // With a working fence from the start, the promotion may be over already.
@@ -84,7 +84,7 @@ function experiment({ seed, finding, named, isFenceHidden, epoch }, repaired) {
       (finding.id === 'no-active'
         ? writerEpochOf(now.roles) > epoch || (await survivesWrite(cluster, now.active))
         : left.length === 0 || now.active === active);
-    return unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 ? LIMIT_MS : PARTIAL_LIMIT_MS });
+    return unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 ? LIMIT_MS : partialLimitMs });
   };
   return inCopy(seed, work, { hasWorkingFence: isFenceHidden || repaired.some(({ type }) => type === 'fencing') });
 }
@@ -95,9 +95,9 @@ const subsetsOf = (items) => items.reduce((all, item) => all.flatMap((some) => [
 async function judgeCauses(claim) {
   const { named } = claim;
   const results = new Map();
-  const after = async (some) => {
-    const key = named.map((cause) => some.includes(cause)).join();
-    if (!results.has(key)) results.set(key, await experiment(claim, some));
+  const after = async (some, limitMs = LIMIT_MS) => {
+    const key = some.length === named.length ? 'all' : [limitMs, ...named.map((cause) => some.includes(cause))].join();
+    if (!results.has(key)) results.set(key, await experiment(claim, some, limitMs));
     return results.get(key);
   };
   const last = await after(named);
@@ -105,8 +105,10 @@ async function judgeCauses(claim) {
   // A finding that is its own cause, such as a JournalNode out of sync, blames nothing else.
   if (named.length === 1 && named[0].type === 'command' && named[0].summary === claim.finding.summary) return [];
   const matters = async (cause) => {
-    for (const others of subsetsOf(named.filter((each) => each !== cause)))
-      if ((await after(others)) && !(await after([...others, cause]))) return true;
+    // A promotion that has begun does not ask a repaired JournalNode again, and can take 120 s to give up.
+    for (const limitMs of [PARTIAL_LIMIT_MS, LIMIT_MS])
+      for (const others of subsetsOf(named.filter((each) => each !== cause)))
+        if ((await after(others, limitMs)) && !(await after([...others, cause], limitMs))) return true;
     return false;
   };
   const errors = [];

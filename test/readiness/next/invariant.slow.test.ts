@@ -8,7 +8,9 @@ import { seedsOf, trialsOf } from '../../oracle/seeds.js';
 import { trial } from './trial.js';
 
 /** Seeds that once failed, each for another reason. */
-const REGRESSIONS = [3, 50, 67, 81, 87, 108, 156, 163, 329, 350, 371, 431, 476, 617, 665, 757, 887, 638297, 910223];
+const REGRESSIONS = [
+  3, 50, 67, 81, 87, 108, 156, 163, 329, 350, 371, 431, 476, 617, 665, 757, 887, 638297, 910223, 930029,
+];
 
 const seeds = [...new Set([...seedsOf(1, isExtended ? 200 : 18), ...REGRESSIONS])];
 const trials = trialsOf(trial);
