@@ -52,6 +52,8 @@ export interface StoredData {
   readonly hasOnlyCopy?: boolean;
   /** NameNode that has aborted: none of its images matches its checksum. */
   readonly isDamaged?: boolean;
+  /** NameNode: its newest image does not match its checksum. Read only while the roles' ids disagree. */
+  readonly hasCorruptImage?: boolean;
   /** NameNode: the first transaction after its image that no JournalNode has, although they have later ones. */
   readonly missingTxid?: string;
   /** ZooKeeper server: it has no snapshot and no transaction log. */

@@ -38,7 +38,8 @@ export function readStoredData(storages: readonly RoleStorage[]): Map<string, St
             hasOnlyCopy: own.some(({ key }) => copies.get(key) === 1),
           }
         : { dataOf: hasMetadata(storage) ? [ids?.namespaceId ?? 'unknown'] : [] };
-    stored.set(id, { ...ids, ...contents });
+    const hasCorruptImage = kind === 'namenode' && isNewestImageCorrupt(storage);
+    stored.set(id, { ...ids, ...contents, ...(hasCorruptImage && { hasCorruptImage }) });
   }
   return stored;
 }
@@ -89,10 +90,18 @@ const filesNamed = (storage: RoleStorage, name: RegExp, directories = storage.di
     .flatMap((at) => filesBelow(storage, at))
     .filter((path) => name.test(path.slice(path.lastIndexOf('/') + 1)));
 
+const matchesChecksum = ({ read }: RoleStorage, path: string): boolean =>
+  parseMd5File(read(`${path}.md5`)?.toString() ?? '') === md5Of(read(path) ?? Buffer.of());
+
 const hasValidImage = (storage: RoleStorage): boolean =>
-  filesNamed(storage, IMAGE).some(
-    (path) => parseMd5File(storage.read(`${path}.md5`)?.toString() ?? '') === md5Of(storage.read(path) ?? Buffer.of()),
-  );
+  filesNamed(storage, IMAGE).some((path) => matchesChecksum(storage, path));
+
+/** The newest image is the one that a NameNode sends to `-bootstrapStandby`. */
+function isNewestImageCorrupt(storage: RoleStorage): boolean {
+  const txidOf = (path: string): number => Number(path.slice(path.lastIndexOf('_') + 1));
+  const [newest] = filesNamed(storage, /^fsimage_\d+$/).toSorted((a, b) => txidOf(b) - txidOf(a));
+  return newest !== undefined && !matchesChecksum(storage, newest);
+}
 
 /** A file that cannot be understood counts as data. */
 function hasMetadata(storage: RoleStorage): boolean {

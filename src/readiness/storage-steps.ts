@@ -58,20 +58,27 @@ export function formatStep(cluster: Cluster, first: RoleState): Repair {
   );
 }
 
-export const bootstrapStep = (
+/** The tool copies the image of the first NameNode that answers, so one with a corrupt image must not run. */
+export function bootstrapStep(
   cluster: Cluster,
   standby: RoleState,
   source: RoleState,
   journalNodes: readonly RoleState[],
-): Repair =>
-  prepared(
+): Repair {
+  const corrupt = cluster.ofKind('namenode').filter((it) => it !== standby && it.stored?.hasCorruptImage);
+  if (corrupt.includes(source))
+    return decision(`no NameNode has a valid image, so do not restart ${source.id} before it has saved one`);
+  const copy = act(
+    `Copy the namespace of ${source.id} to ${standby.id}.`,
+    onHost(standby, `hdfs namenode -bootstrapStandby ${mode(isFormatted(standby))}`),
+  );
+  // Such a NameNode cannot start again, so it is stopped only once the source runs.
+  return prepared(
     cluster,
     { purpose: `${standby.id} can be bootstrapped`, stopped: [standby], running: [...journalNodes, source] },
-    act(
-      `Copy the namespace of ${source.id} to ${standby.id}.`,
-      onHost(standby, `hdfs namenode -bootstrapStandby ${mode(isFormatted(standby))}`),
-    ),
+    prepared(cluster, { purpose: `${standby.id} does not copy a corrupt image`, stopped: corrupt }, copy),
   );
+}
 
 /** `sources` are a majority. Of those, the one with the newest writer and the most edits has every committed edit. */
 export function copyJournalStep(cluster: Cluster, node: RoleState, sources: readonly RoleState[]): Repair {

@@ -91,7 +91,9 @@ function namespaceDefects(cluster: Cluster): readonly Defect[] {
   const having = (id: string | undefined): readonly RoleState[] => journalNodes.filter((it) => namespaceOf(it) === id);
   const current = journalNodes.map(namespaceOf).find((id) => id && having(id).length >= majorityOf(journalNodes));
   const sources = nameNodes.filter((it) => current && namespaceOf(it) === current && !it.stored?.isDamaged);
-  const source = sources.find((it) => it === cluster.active) ?? sources.find((it) => !isDown(it)) ?? sources[0];
+  const intact = sources.filter(({ stored }) => !stored?.hasCorruptImage);
+  const choice = intact.length > 0 ? intact : sources;
+  const source = choice.find((it) => it === cluster.active) ?? choice.find((it) => !isDown(it)) ?? choice[0];
   if (current === undefined || source === undefined) return withoutNamespace(cluster, first, current);
   const describe = lacking(`${source.id} and the JournalNodes`, current);
   const unlessInUse = (role: RoleState, step: Repair): Repair => {

@@ -281,3 +281,14 @@ test.for([
   await cluster.pass(40_000);
   expect((await observe(cluster)).next.command).toMatch(/^haadmin -transitionToActive/);
 });
+
+test.for([
+  ['nn1 nn2', 'ready'],
+  ['nn1 nn3', 'ready'],
+  ['nn1 nn2 nn3', 'person'],
+])('a NameNode is not bootstrapped from a corrupt image: %s', async ([corrupt, outcome]) => {
+  const cluster = await after(['put', 'kill nn1', `disk corrupt ${corrupt}`], {}, { nameNodes: 3 });
+  expect(await followNext(cluster, { mayFail: true })).toMatchObject({ outcome });
+  const [{ name, content }] = cluster.files;
+  expect((await cluster.apache(`hdfs dfs -cat /${name}`)).stdout).toBe(content);
+});

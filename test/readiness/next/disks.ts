@@ -1,4 +1,5 @@
 /** The truth about acknowledged data, from a search of the simulated disks. It shares no code with the advice. */
+import { createHash } from 'node:crypto';
 import { directoriesOf } from '../../../src/arena/sim-roles.js';
 
 const META_HEADER_BYTES = 7;
@@ -20,6 +21,10 @@ function disksOf(arena, kind) {
         paths: found.map(({ path }) => path),
         hasReplica: (text) =>
           found.some(({ path, bytes }) => bytes.includes(text) && checksumsOf(path) > META_HEADER_BYTES),
+        hasChecksumOf: (image) => {
+          const digest = createHash('md5').update(found.find(({ path }) => path === image).bytes);
+          return found.find(({ path }) => path === `${image}.md5`)?.bytes.includes(digest.digest('hex'));
+        },
         has: (text) => found.some(({ bytes }) => bytes.includes(text)),
         field: (name) => new RegExp(`${name}=(.+)`).exec(versions.join('\n'))?.[1],
       };
@@ -59,6 +64,15 @@ export function fateOf(arena, file) {
 
 /** Whether a DataNode still has the content with its checksums. No advice can bring back a file without it. */
 export const hasContent = (arena, { content }) => disksOf(arena, 'datanode').some((disk) => disk.hasReplica(content));
+
+/** Whether there are images, and every NameNode's newest one is corrupt. */
+export function hasOnlyCorruptImages(arena) {
+  const results = disksOf(arena, 'namenode').flatMap((disk) => {
+    const images = disk.paths.filter((path) => /fsimage_\d+$/.test(path));
+    return images.sort().slice(-1).map(disk.hasChecksumOf);
+  });
+  return results.length > 0 && !results.some(Boolean);
+}
 
 /** Whether committed transactions are on no JournalNode, so that a restarted NameNode cannot get past them. */
 export function hasJournalGap(arena) {

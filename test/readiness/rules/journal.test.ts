@@ -318,6 +318,12 @@ testVerdicts([
   [
     `not ready: ${MISSING}`,
     [AT_TEN, segments('jn3', [11, 20]), fault(cut('nn2', 'jn3'))],
+    blocking('edits-gap', 'nn2', 'heal f1', { evidence: /on jn1, jn2 / }),
+    risk('journal-degraded', 'jn3', 'heal f1'),
+  ],
+  [
+    `not ready: ${MISSING}`,
+    [AT_TEN, segments('jn3', [12, 20]), fault(cut('nn2', 'jn3'))],
     gap(/on jn1, jn2 /),
     risk('journal-degraded', 'jn3', 'heal f1'),
     next(undefined, /decide/),
