@@ -75,13 +75,16 @@ test.for(SEEDS)("the machine's storage is unchanged, and no other file is lost: 
   expectKept(kept, true);
 });
 
-/** What a file manager would restore, by the info files of the trash. */
+const holdsTrash = ({ to }) => basename(to) === '.local';
+
+/** What a file manager would restore, by the info files. A removed trash is older than the files in its successor. */
 function restorable(base) {
-  return withVolumeTrash(base).flatMap(({ path, text }) => {
+  const moves = withVolumeTrash(base).flatMap(({ path, text }) => {
     const id = `${fs.lstatSync(path).ino} ${basename(dirname(path))}`;
     if (!path.endsWith('.trashinfo')) return [];
     return { id, from: trashedBy(path), to: decodeURIComponent(/^Path=(.*)$/m.exec(text)[1]) };
   });
+  return moves.sort((a, b) => holdsTrash(b) - holdsTrash(a));
 }
 
 test.runIf(process.platform === 'linux').for(SEEDS)(
@@ -101,7 +104,7 @@ test.runIf(process.platform === 'linux').for(SEEDS)(
     wipe();
     for (const { from, to } of [...moves.values()].reverse()) {
       // If the trash itself was removed, a later rm has created a new one, which is empty again by now.
-      if (basename(to) === '.local') fs.rmSync(to, { recursive: true, force: true });
+      if (holdsTrash({ to })) fs.rmSync(to, { recursive: true, force: true });
       fs.renameSync(from, to);
     }
     expect(files(), lines.join('\n')).toEqual(expect.arrayContaining(before));
