@@ -147,8 +147,15 @@ const ORDINARY_CASE = fc.record({
   statements: fc.array(STATEMENT, { minLength: 2, maxLength: 5 }),
 });
 
-/** The manual's limit: `set -T` shows halab's functions to a trap, and `set -v` prints its RETURN trap. */
+const looksUpAfterPathChange = (statements: readonly string[]): boolean =>
+  /PATH=\$TOOLS.*(type -t|command -v|hash) /s.test(statements.join('\n'));
+
+/**
+ * The manual's limits: `set -T` shows halab's functions to a trap, and `set -v` prints its RETURN trap. Once halab's
+ * DEBUG trap has ended, a lookup uses the script's own PATH.
+ */
 function isWithinLimits({ options, traps, statements }: OrdinaryCase): boolean {
+  if ((options.includes('set -v') || traps.includes('DEBUG')) && looksUpAfterPathChange(statements)) return false;
   if (options.includes('set -T') && traps.some((name) => name === 'DEBUG' || name === 'RETURN')) return false;
   const returns = options.includes('set -T') || statements.some((text) => /(source|\.) \.\//.test(text));
   return !options.includes('set -v') || !returns;
