@@ -1,5 +1,6 @@
 /**
- * The processor time of short commands, and the time of `halab up`, in this checkout and in another built one. Linux only.
+ * The processor time of short commands, and the time of `halab up`, in this checkout and in another built one.
+ * It needs Linux.
  *
  *   node test/bench/short-commands.mjs OTHER_CHECKOUT [ROUNDS]
  *

@@ -230,8 +230,8 @@ export const FAULTS = [
   {
     name: 'lab shell: rm -r bypasses the trash',
     file: 'src/tools/hosts/lab-rm.ts',
-    find: '!paths.some(isKept)',
-    replace: '!paths.slice(1).some(isKept)',
+    find: '!paths.some(goesToTrash)',
+    replace: '!paths.slice(1).some(goesToTrash)',
     caughtBy: 'test/tools/host-paths.live.test.ts',
   },
   {

@@ -30,15 +30,15 @@ compare_with_cluster() {
 }
 
 list_leftovers() {
-  local host daemon how starts='' reserved=''
+  local host daemon how by_hand='' reserved=''
   [[ -z $ASIDE ]] || list_aside
   [[ $STATUS != complete ]] || return 0
   ((HELD == 0)) || say $'\n'"A NameNode may still be in safe mode. See the runbook leave-safe-mode."
   while IFS=+ read -r host daemon how; do
     if [[ -z $host ]] || { is_here "$host" && has_process "$daemon"; }; then continue; fi
     if [[ $how == never ]]; then reserved+=$'\n'"  The $daemon on $host"
-    else starts+=$'\n'"  On $host: $(command_for start "$daemon" "$how")"; fi
+    else by_hand+=$'\n'"  On $host: $(command_for start "$daemon" "$how")"; fi
   done <<< "$DOWN"
-  [[ -z $starts ]] || say $'\n'"Still stopped. To start without the script, in this order:$starts"
+  [[ -z $by_hand ]] || say $'\n'"Still stopped. To start without the script, in this order:$by_hand"
   [[ -z $reserved ]] || say $'\n'"Do not start these stopped daemons by hand. Only the runbook can start them safely:$reserved"
 }
