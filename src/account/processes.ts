@@ -37,13 +37,16 @@ export function processEnded(account: Account, role: string, end: ProcessEnd): A
     running !== undefined &&
     !isLate &&
     account.timers.some(({ timer, target }) => timer === 'fence-method' && isTarget(target));
+  const isInjected = !isAbort && !isFenced;
   let next = forgetProcess(account, role, atMs);
   next = withDisturbance(
     isAbort ? noticed(next) : next,
     { kind: 'down', role, text, atMs, isAbort, injected },
-    !isAbort && !isFenced,
+    isInjected,
   );
   next = checkEnsemble(noticed(next), atMs);
+  // A killed process can no longer be resumed, so from now on only the kill is awaited.
+  if (isInjected) next = withEnded(next, atMs, (each) => each.role === role && each.kind === 'paused');
   if (role === active) return vacated(next, atMs);
   return role === lock?.zkfc ? { ...next, lock: { orphanedMs: atMs, isStopped: isStop, ...lock } } : next;
 }
