@@ -228,6 +228,9 @@ class Splitter {
         if (seen.name === 'pause') return member !== undefined && mayBeActive(seen) && lengthMs(seen) >= LONG_PAUSE_MS;
         return this.#active === undefined;
       case 'fatal':
+        // A failed promotion can leave a minority of the JournalNodes with a higher epoch. The active then only warns.
+        if (seen.name === 'epoch-refused' && seen.record.level === 'WARN' && member && member === this.#active)
+          return false;
         return member !== undefined || this.#active === undefined;
       default:
         return seen.pattern.alarm === 'takeover' || (seen.name === 'replaying' && seen.standing === 'promoting');
