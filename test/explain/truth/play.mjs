@@ -151,6 +151,10 @@ export async function playIncident(arena, cluster, plan, onBegin) {
   if (count('BecameActive', standbys) > 1) stage.discard('a second failover followed');
 
   if (standbyZkfcs.some(hasExited)) present.add('no-zkfc');
+  // A fault of the active's host also takes the leader, if that runs there.
+  const firstStep = events.find(({ type }) => type === 'LeaderEstablished' || type === 'LockCreated');
+  if (firstStep?.type === 'LeaderEstablished' && trigger.causes?.includes('host-lost') && !met.has('zk-quorum-lost'))
+    present.add('zk-leader-lost');
   for (const name of [...met.values(), ...journal, trigger.ends === 'journal' ? stage.causes : []].flat())
     present.add(name);
   const effects = [...[trigger, ...obstacles].map((fault) => fault.effects ?? []), ...stage.journalCauses()].flat();
