@@ -324,7 +324,7 @@ export class Leader implements Machine<LeaderInput, LeaderEffect> {
       // (ZOOKEEPER-4785).
       if (counterOf(p.zxid) === 0n)
         this.#hangUp(learner.id, `ACK of ${zxidText(p.zxid)}, a NEWLEADER of another epoch`, effects);
-      else if (!learner.observer) this.#broadcast.acknowledge(learner.sid, p.zxid, effects);
+      else this.#acknowledge(learner, p.zxid, effects);
       return;
     }
     learner.phase = 'established';
@@ -359,11 +359,15 @@ export class Leader implements Machine<LeaderInput, LeaderEffect> {
 
   // --- broadcast
 
+  #acknowledge({ sid, observer, isSuperseded }: LearnerHandler, zxid: bigint, effects: LeaderEffect[]): void {
+    if (!observer && !isSuperseded) this.#broadcast.acknowledge(sid, zxid, effects);
+  }
+
   #serving(learner: LearnerHandler, p: QuorumPacket, effects: LeaderEffect[]): void {
     switch (p.type) {
       case PacketType.ACK:
         // NEWLEADER's is sent twice, before and after UPTODATE.
-        if (counterOf(p.zxid) !== 0n && !learner.observer) this.#broadcast.acknowledge(learner.sid, p.zxid, effects);
+        if (counterOf(p.zxid) !== 0n) this.#acknowledge(learner, p.zxid, effects);
         return;
       case PacketType.REQUEST:
         this.#broadcast.request(decodeRequest(p, learner.sid), learner.id, effects);
