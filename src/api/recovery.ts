@@ -52,7 +52,8 @@ export function downIn(state: ClusterState, { map }: Arena): readonly Remaining[
   ];
 }
 
-const isServing = ({ haState }: RoleState): boolean => ['ACTIVE', 'STANDBY', 'OBSERVER'].includes(haState ?? '');
+const isServing = ({ haState, isDemoting }: RoleState): boolean =>
+  !isDemoting && ['ACTIVE', 'STANDBY', 'OBSERVER'].includes(haState ?? '');
 
 /** The running NameNodes that may still abort, and the nameservices without an active NameNode. */
 function nameNodeProblems(state: ClusterState): Record<'unsettled' | 'inactive', readonly Remaining[]> {

@@ -211,6 +211,8 @@ export interface RoleState {
   readonly config?: RunningConfig | undefined;
   /** NameNode: the last epoch that the JournalNodes granted it. */
   readonly grantedEpoch?: string;
+  /** NameNode: it answers as a standby, but is still closing its edit log, which can abort it. */
+  readonly isDemoting?: boolean;
   /** ZKFC: it has joined the election, and it is connected to ZooKeeper. */
   readonly inElection?: boolean;
   readonly hasSession?: boolean;

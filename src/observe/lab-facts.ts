@@ -7,6 +7,7 @@ import { rolesOf, type ClusterState, type RoleState } from './cluster-state.js';
 
 type Reported = Pick<RoleState, 'config' | 'inElection' | 'hasSession' | 'corruptedFiles' | 'grantedEpoch'> & {
   readonly epoch?: string;
+  readonly isActive?: boolean;
 };
 
 /** RoleReports keeps what each role last reported about itself. */
@@ -23,18 +24,19 @@ export class RoleReports {
 
   /** A role that does not answer may have been replaced by a process that has not reported yet. */
   addTo<Role extends RoleState>(role: Role): Role {
-    const { epoch, ...reported } = this.#byRole.get(role.id) ?? {};
+    const { epoch, isActive, ...reported } = this.#byRole.get(role.id) ?? {};
     if (!role.answers) return role;
     // A follower's last zxid belongs to an earlier epoch until the first write of the new one.
     const isNewer = epoch !== undefined && role.epoch !== undefined && BigInt(epoch) > BigInt(role.epoch);
-    return { ...role, ...reported, ...(isNewer && { currentEpoch: epoch }) };
+    const isDemoting = isActive === true && role.haState === 'STANDBY';
+    return { ...role, ...reported, ...(isNewer && { currentEpoch: epoch }), ...(isDemoting && { isDemoting }) };
   }
 }
 
 function changeBy(event: StampedEvent, { config, corruptedFiles = [] }: Reported): Reported | undefined {
   switch (event.type) {
     case 'RoleStarted':
-      return { config: event.config, ...(event.kind === 'zkfc' && { inElection: false }) };
+      return { config: event.config, isActive: false, ...(event.kind === 'zkfc' && { inElection: false }) };
     case 'EnsembleChanged': {
       if (config?.zookeeper === undefined) return undefined;
       const { groups: before, ...rest } = config.zookeeper;
@@ -47,6 +49,8 @@ function changeBy(event: StampedEvent, { config, corruptedFiles = [] }: Reported
       return { epoch: String(event.epoch) };
     case 'WriterEpochEstablished':
       return event.epoch > 0n ? { grantedEpoch: String(event.epoch) } : undefined;
+    case 'HaStateChanged':
+      return { isActive: event.to === 'ACTIVE' };
     case 'ElectionJoined':
       return { inElection: true };
     case 'ElectionLeft':
