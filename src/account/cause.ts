@@ -32,7 +32,9 @@ export function causeOf(account: Account, symptom: Symptom): Cause {
     ...symptom,
     isSymptom: true,
   };
-  const guessedFrom = threatOf(account) === undefined ? symptom : undefined;
+  const active = memberOf(account, account.active);
+  const isCertain = (threatOf(account) ?? (active && demotingHold(account, active))) !== undefined;
+  const guessedFrom = isCertain ? undefined : symptom;
   return { text, atMs, effectMs, step, isSymptom, guessedFrom, disturbanceIds };
 }
 

@@ -3,7 +3,7 @@ import { charged, newCharges, type Charges } from './charges.js';
 import { aftermathOf } from './culprits.js';
 import { withOrigins, type Origins } from './origins.js';
 import type { Culprit, Outage } from './outage.js';
-import { inForce, SAME_COMMAND_MS } from './reach.js';
+import { inForce, SAME_COMMAND_MS, since } from './reach.js';
 import { activeZkfcOf, factsOf, memberOf, partsOf, type Account, type Disturbance } from './state.js';
 import { withParts, type Cause } from './takeover.js';
 import { slowersOf, stallOf, type Stall } from './write-path.js';
@@ -160,7 +160,9 @@ export function withWriterGap(outages: Outages, account: Account, fromMs: number
   }
   const active = memberOf(account, account.active);
   if (toMs - fromMs < LONG_MS || active === undefined) return outages;
-  const cause = causeFrom(slowersOf(account, active, inForce(account)), fromMs);
+  // The write can return only after the fault that held it up has ended.
+  const present = slowersOf(account, active, inForce(account));
+  const cause = causeFrom(present.length > 0 ? present : slowersOf(account, active, since(account, fromMs)), fromMs);
   const outage = { beganMs: fromMs, endedMs: toMs, measured: { fromMs, toMs }, cause, shares: [], takeovers: [] };
   return { ...outages, ended: appended(outages, { ...outage, from: active.id, to: active.id }) };
 }
