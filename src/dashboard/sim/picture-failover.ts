@@ -87,10 +87,11 @@ export function failoverPictureOf(scene: Scene, service: Service): PictureFailov
   const obstacles = subject.findings.filter(isObstacle);
   const obstacle = obstacles.find(({ blocksWrites }) => blocksWrites) ?? obstacles[0];
   const problem = subject.kind === 'present' ? problemOf(scene, account, subject) : undefined;
+  const isPast = subject.kind === 'finished' || subject.kind === 'outage';
   return {
     takeover: problem === undefined ? takeoverOf(scene, service, subject) : undefined,
     problem,
-    wait: wait && waitPictureOf(account, wait, scene.nowMs),
+    wait: wait === undefined || isPast ? undefined : waitPictureOf(account, wait, scene.nowMs),
     obstacle: obstacle?.id,
     frozenActive: frozenActiveOf(account),
   };

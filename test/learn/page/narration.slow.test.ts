@@ -73,8 +73,8 @@ function compare(source) {
   return [takeover?.state, wait?.kind, ...(takeover?.causes ?? []).map(({ kind }) => kind)];
 }
 
-/** The NameNode that is being promoted is paused, or killed. */
-const REGRESSIONS = [957_933, 102_597];
+/** The NameNode that is being promoted is paused, or killed. A call is slow while a past outage is shown. */
+const REGRESSIONS = [957_933, 102_597, 447_249];
 const seeds = [...new Set([...seedsOf(1, THREATS.length), ...REGRESSIONS])];
 
 const trials = trialsOf(async (seed) => {
