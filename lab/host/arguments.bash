@@ -22,6 +22,7 @@ function _halab_add_sibling {
   path=${_halab_last[2]}/$name
   [[ -f $path && ! -L $path ]] || return
   _halab_keys[at]=$1 _halab_sides[at]=${_halab_last[3]} _halab_names[at]=${_halab_last[1]}/$name _halab_places[at]=$path
+  [[ $2 == /* || ${_halab_last[3]} != lab || $path != "$HALAB_ROOT"/* ]] || _halab_names[at]=${path#"$HALAB_ROOT"}
   if [[ -n ${_halab_last[4]} ]]; then _halab_words[at]=$1$path; else _halab_words[at]=$1$2; fi
 }
 

@@ -111,36 +111,41 @@ test.runIf(process.platform === 'linux').for(SEEDS)(
   },
 );
 
-test.for(SEEDS)('the shortcuts give a program the same arguments as the full resolution: seed %i', (seed) => {
-  const drawn = drawCase(seed);
-  const { box, lab, machine, inside } = openShell({ ...drawn, machineHas: seed % 3 ? 'parent' : drawn.machineHas });
-  const [full, mocks] = [join(box, 'full'), join(box, 'mocks')];
-  fs.cpSync(join(inside.HALAB_SCRIPTS, 'host'), join(full, 'host'), { recursive: true });
-  fs.appendFileSync(join(full, 'host/plain.bash'), 'function _halab_exec_if_plain { false; }\n');
-  fs.appendFileSync(join(full, 'host/arguments.bash'), '_halab_add_sibling() { false; }\n');
-  fs.symlinkSync(join(inside.HALAB_SCRIPTS, 'run.cjs'), join(full, 'run.cjs'));
-  for (const name of ['nn/current/VERSION', 'nn/current/edits', 'backup']) write(join(lab, 'm1', machine.P, name), '');
-  write(join(lab, 'm1/etc/group'), '');
-  fs.symlinkSync(join(lab, 'm1'), join(machine.W, 'lab'));
-  for (const name of ['cat', 'chmod', 'cp', 'grep', 'head', 'ls', 'mkdir', 'mv', 'rm', 'sed']) {
-    write(join(mocks, name), '#!/bin/sh\necho "$@"\n');
-    fs.chmodSync(join(mocks, name), 0o755);
-  }
-  const intoLab = ['$W/lab', '$W/lab/etc', '$HALAB_ROOT/etc', '$S/current'].map((target) => `mv notes ${target}`);
-  const lines = [...drawn.plainLines, ...intoLab].map((line) => `echo '${line}'; (${line}) 2>&1`).join('\n');
-  const PATH = `${inside.HALAB_COMMANDS}:${mocks}:${inside.PATH}`;
-  const HALAB_REMOTE = seed % 4 ? '' : 'm1';
-  const outputOf = (HALAB_SCRIPTS) =>
-    run('bash', ['-c', lines], { ...inside, PATH, HALAB_SCRIPTS, HALAB_REMOTE }).stdout.replace(
-      /moving\.\w+/g,
-      'moving',
-    );
-  // Over ssh, a first run creates directories on the host.
-  if (HALAB_REMOTE) outputOf(full);
-  const output = outputOf(inside.HALAB_SCRIPTS);
-  expect(output).toContain(inside.HALAB_ROOT);
-  expect(output).toBe(outputOf(full));
-});
+// The last seed moves a file inside the host's directory.
+test.for([...SEEDS, 651_165])(
+  'the shortcuts give a program the same arguments as the full resolution: seed %i',
+  (seed) => {
+    const drawn = drawCase(seed);
+    const { box, lab, machine, inside } = openShell({ ...drawn, machineHas: seed % 3 ? 'parent' : drawn.machineHas });
+    const [full, mocks] = [join(box, 'full'), join(box, 'mocks')];
+    fs.cpSync(join(inside.HALAB_SCRIPTS, 'host'), join(full, 'host'), { recursive: true });
+    fs.appendFileSync(join(full, 'host/plain.bash'), 'function _halab_exec_if_plain { false; }\n');
+    fs.appendFileSync(join(full, 'host/arguments.bash'), '_halab_add_sibling() { false; }\n');
+    fs.symlinkSync(join(inside.HALAB_SCRIPTS, 'run.cjs'), join(full, 'run.cjs'));
+    for (const name of ['nn/current/VERSION', 'nn/current/edits', 'backup'])
+      write(join(lab, 'm1', machine.P, name), '');
+    write(join(lab, 'm1/etc/group'), '');
+    fs.symlinkSync(join(lab, 'm1'), join(machine.W, 'lab'));
+    for (const name of ['cat', 'chmod', 'cp', 'grep', 'head', 'ls', 'mkdir', 'mv', 'rm', 'sed']) {
+      write(join(mocks, name), '#!/bin/sh\necho "$@"\n');
+      fs.chmodSync(join(mocks, name), 0o755);
+    }
+    const intoLab = ['$W/lab', '$W/lab/etc', '$HALAB_ROOT/etc', '$S/current'].map((target) => `mv notes ${target}`);
+    const lines = [...drawn.plainLines, ...intoLab].map((line) => `echo '${line}'; (${line}) 2>&1`).join('\n');
+    const PATH = `${inside.HALAB_COMMANDS}:${mocks}:${inside.PATH}`;
+    const HALAB_REMOTE = seed % 4 ? '' : 'm1';
+    const outputOf = (HALAB_SCRIPTS) =>
+      run('bash', ['-c', lines], { ...inside, PATH, HALAB_SCRIPTS, HALAB_REMOTE }).stdout.replace(
+        /moving\.\w+/g,
+        'moving',
+      );
+    // Over ssh, a first run creates directories on the host.
+    if (HALAB_REMOTE) outputOf(full);
+    const output = outputOf(inside.HALAB_SCRIPTS);
+    expect(output).toContain(inside.HALAB_ROOT);
+    expect(output).toBe(outputOf(full));
+  },
+);
 
 test("over ssh, a host without data reads its own copy of the user's files", () => {
   const { box, inside } = openShell({
