@@ -50,7 +50,7 @@ export interface StoredData {
   readonly dataOf?: readonly string[];
   /** DataNode: no other one has some of its blocks. Read only while the roles' ids disagree. */
   readonly hasOnlyCopy?: boolean;
-  /** NameNode that has aborted: none of its images matches its checksum. */
+  /** NameNode that is down: none of its images matches its checksum. */
   readonly isDamaged?: boolean;
   /** NameNode: its newest image does not match its checksum. Read only while the roles' ids disagree. */
   readonly hasCorruptImage?: boolean;

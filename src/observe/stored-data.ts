@@ -6,6 +6,7 @@ import { scanOps } from '../wire/edits/segment/scan.js';
 import { decodeMessages, md5Of, parseMd5File, readImageFile } from '../wire/fsimage/container.js';
 import { INodeSection } from '../wire/hadoop/gen/fsimage.js';
 import type { RoleState, StoredData } from './cluster-state.js';
+import { isDown } from './lab-facts.js';
 
 /** A role's storage directories, on this machine or a simulated one. */
 export interface RoleStorage {
@@ -74,7 +75,9 @@ function idsOf(storage: RoleStorage): StoredData {
   if (role.kind === 'datanode') return { clusterId: field('clusterID'), uuid: field('datanodeUuid') };
   const ids = { namespaceId: field('namespaceID'), clusterId: field('clusterID') };
   if (role.kind === 'journalnode') return ids;
-  const isDamaged = role.exit !== undefined && ids.namespaceId !== undefined && !hasValidImage(storage);
+  // Reading an image is expensive, so it takes a reason to suspect it.
+  const isSuspect = role.exit !== undefined || (isDown(role) && role.corruptedFiles !== undefined);
+  const isDamaged = isSuspect && ids.namespaceId !== undefined && !hasValidImage(storage);
   return { ...ids, blockPoolId: field('blockpoolID'), ...(isDamaged && { isDamaged }) };
 }
 

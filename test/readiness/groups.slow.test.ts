@@ -25,7 +25,7 @@ const keysOf = ({ rootCauses }) => rootCauses.map(({ type, target }) => `${type}
 
 /** These describe the cluster's settings, or a reaction to the fault that no observation ties to it. */
 const UNTIED =
-  /^(no NameNode is active|no active NameNode|failover is manual)|leader|election|out of sync|without the lock/;
+  /^(no NameNode is active|no active NameNode|failover is manual)|leader|election|out of sync|without the lock|lagging/;
 
 function afterFaults(seed, count, judge) {
   const shape = drawShape(seed);
@@ -57,7 +57,7 @@ function afterFaults(seed, count, judge) {
   return inCase(seed, work, { shape });
 }
 
-test.for([...seedsOf(1, 30), 618_490, 618_494])('one fault gives one group: seed %i', (seed) =>
+test.for([...seedsOf(1, 30), 618_490, 618_494, 897_607])('one fault gives one group: seed %i', (seed) =>
   afterFaults(seed, 1, (groups, injected, aborted) => {
     const own = groups.filter(({ summary, findings: [first] }) =>
       first.rootCauses.length === 0
