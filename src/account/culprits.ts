@@ -177,12 +177,12 @@ function promotionCulprits(account: Account, pair: Pair, { beganMs: sinceMs, cau
         () => since(account, ms).filter((each) => affectsRole(each, target)),
       ]),
     );
+  const { isPromoting } = factsOf(account, zkfc.id);
   return firstOf(
+    () => reasonsSince(account, NOW, (some) => isUnhealthy(pair, some)),
+    () => (isPromoting ? reasonsSince(account, NOW, (some) => lacksJournal(account, nameNode, some)) : []),
     () => reasonsSince(account, step?.startedMs ?? NOW, (some) => isUnhealthy(pair, some)),
-    () =>
-      factsOf(account, zkfc.id).isPromoting
-        ? journalCulprits(account, nameNode, sinceMs)
-        : zooKeeperCulprits(account, zkfc, sinceMs),
+    () => (isPromoting ? journalCulprits(account, nameNode, sinceMs) : zooKeeperCulprits(account, zkfc, sinceMs)),
   );
 }
 

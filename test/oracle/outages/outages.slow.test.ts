@@ -9,12 +9,12 @@ import { contradictionsIn, panelWatcher, WRITER_PAUSE_MS } from './panel.js';
 import { historiesOf, runOutages } from './run.js';
 
 /**
- * Hidden faults, origins of aborts, effects after a repair, slow rolls, a blocked ZKFC, a powerless host, a race, and
- * the kill of a paused process.
+ * Hidden faults, origins of aborts, effects after a repair, slow rolls, a blocked ZKFC, a powerless host, a race,
+ * the kill of a paused process, and a promotion that meets two faults in turn.
  */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
-  : [31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679];
+  : [31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679, 10207];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
 const listedOf = ({ services }, { endMs }) =>
