@@ -60,6 +60,8 @@ export class AbortCheck implements Check {
   readonly #inSyncAtMs = new Map<string, number>();
   /** The epoch that each NameNode has obtained, and that each JournalNode has promised. */
   readonly #epochs = new Map<string, bigint>();
+  /** By NameNode: the JournalNode from which the others download the segment that it is recovering. */
+  readonly #sources = new Map<string, MappedRole | undefined>();
 
   constructor(map: ClusterMap, report: Report, aftermathMs = AFTERMATH_MS) {
     this.#aftermathMs = aftermathMs;
@@ -80,6 +82,12 @@ export class AbortCheck implements Check {
         return void this.#pausedUntilMs.set(event.target, event.type === 'RolePaused' ? Infinity : nowMs);
       case 'SegmentFinalized':
         return void this.#inSyncAtMs.set(event.role, nowMs);
+      case 'RecoveryDecided': {
+        const source = this.#ofKind('journalnode').find(({ host, ports }) => `${host}:${ports[0]}` === event.chosen);
+        return void this.#sources.set(event.role, source);
+      }
+      case 'SegmentsRecovered':
+        return void this.#sources.delete(event.role);
       case 'EpochPromised':
       case 'WriterEpochEstablished':
         return void this.#epochs.set(event.role, event.epoch);
@@ -98,6 +106,7 @@ export class AbortCheck implements Check {
     }
     this.#downUntilMs.set(id, Infinity);
     this.#pausedUntilMs.delete(id);
+    this.#sources.delete(id);
   }
 
   #hasLost(role: MappedRole, dependency: Dependency, nowMs: number): boolean {
@@ -115,13 +124,16 @@ export class AbortCheck implements Check {
           servers.some((server) => [role, ...servers].some((from) => this.#wasDisturbed(from, server, sinceMs)))
         );
       }
-      case 'journal':
+      case 'journal': {
+        const source = this.#sources.get(role.id);
         return !isQuorum(
           { voters: this.#ofKind('journalnode') },
           (node) =>
+            (source === undefined || !this.#wasDisturbed(node, source, sinceMs)) &&
             (this.#epochs.get(node.id) ?? 0n) <= (this.#epochs.get(role.id) ?? 0n) &&
             !this.#wasDisturbed(role, node, (this.#inSyncAtMs.get(node.id) ?? -Infinity) - this.#aftermathMs),
         );
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 /** Which exits the faults justify. The reasons are as Hadoop 3.3.6 and 3.4.3 log them. */
 import { expect, test } from 'vitest';
+import { mappedRoles } from '../../src/base/cluster-map.js';
 import type { LabEvent } from '../../src/base/events.js';
 import type { Fault } from '../../src/base/fault.js';
 import { AbortCheck } from '../../src/checks/aborts.js';
@@ -34,6 +35,11 @@ const cut = (from: string, to: string, endedMs?: number): History =>
 const promised = (role: string, epoch: bigint): History =>
   event(role, { type: 'EpochPromised', journal: 'ns', epoch, previous: 0n });
 const writes = (epoch: bigint): History => event('nn1', { type: 'WriterEpochEstablished', journal: 'ns', epoch });
+const recovers = (source: number): History => {
+  const { host, ports } = mappedRoles(MAP).find(({ id }) => id === `jn${source}`);
+  return event('nn1', { type: 'RecoveryDecided', firstTxid: 1n, copies: [], chosen: `${host}:${ports[0]}` });
+};
+const recovered = event('nn1', { type: 'SegmentsRecovered', lastTxid: 2n, segments: 1 });
 const rolled = event(
   'jn2',
   { type: 'SegmentFinalized', journal: 'ns', firstTxid: 1n, lastTxid: 2n, epoch: 1n },
@@ -54,6 +60,7 @@ test.each<[string, string, string, History[]]>([
   ['one is down, and one has a full disk', 'nn1', FLUSH, [killed('jn2'), fault({ type: 'fullDisk', on: ['m3'] })]],
   ['one has not rolled since its fault', 'nn1', FLUSH, [cut('m1', 'm2', 1000), killed('jn3')]],
   ['a newer writer exists', 'nn1', FLUSH, [writes(1n), promised('jn1', 2n), promised('jn2', 2n)]],
+  ['the source of its recovery is down', 'nn1', FLUSH, [recovers(2), killed('jn2')]],
   ['the NameNode was paused', 'nn1', FLUSH, [event('lab', { type: 'RolePaused', target: 'nn1' })]],
   ['a name does not resolve', 'nn1', NO_NAME, [fault({ type: 'unresolved', from: ['*'], to: ['m2'] })]],
   ['ZooKeeper was split a moment ago', 'zkfc1', NO_ZK, [cut('zk2', 'zk3', 95_000)]],
@@ -68,6 +75,8 @@ test.each<[string, string, string, History[], string]>([
   ['only one JournalNode is lost', 'nn1', FLUSH, [cut('m1', 'm2'), killed('jn2')], 'a majority'],
   ['the faults are on other links', 'nn1', FLUSH, [cut('m2', 'm3'), cut('nn2', '*'), killed('jn1')], 'a majority'],
   ['one has rolled since its fault', 'nn1', FLUSH, [cut('m1', 'm2', 1000), rolled, killed('jn3')], 'a majority'],
+  ['another one is the source of its recovery', 'nn1', FLUSH, [recovers(1), killed('jn2')], 'a majority'],
+  ['its recovery is over', 'nn1', FLUSH, [recovers(2), recovered, killed('jn2')], 'a majority'],
   ['it is the newest writer', 'nn1', FLUSH, [promised('jn1', 2n), promised('jn2', 2n), writes(2n)], 'a majority'],
   ['names resolve', 'nn1', NO_NAME, [cut('m1', '*')], 'name resolution'],
   ['the split of ZooKeeper is long over', 'zkfc1', NO_ZK, [cut('zk2', 'zk3', 60_000), killed('jn1')], 'ZooKeeper:'],
