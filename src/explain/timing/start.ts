@@ -1,5 +1,5 @@
 /** When the fault occurred. Few faults are logged as they happen, so most are dated from a timer that they started. */
-import { beganAt, byTime, isTimed, lengthMs, named, type Observation } from '../observation.js';
+import { beganAt, byTime, firstFrom, isTimed, lastBefore, lengthMs, named, type Observation } from '../observation.js';
 import { restartedSilently, sessionDropped } from '../rules/conditions.js';
 import { leaderLost, restartOfTimeout } from '../rules/leader.js';
 import type { Scene } from '../scene.js';
@@ -74,6 +74,18 @@ function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTime
   };
 }
 
+/** A frozen server expires a session only when it wakes up. Another ZKFC then returns from a long disconnection. */
+function outageUntil({ daemons, from }: Scene, expiryMs: number, timeoutMs: number): Observation | undefined {
+  return daemons
+    .filter(({ kind, member }) => kind === 'zkfc' && member !== from)
+    .map(({ observations }) => lastBefore(observations, expiryMs - TICK_MS, named('connected', 'disconnected')))
+    .find((seen) => {
+      if (seen?.name !== 'disconnected' || seen.at > expiryMs - timeoutMs) return false;
+      const back = firstFrom(seen.daemon.observations, seen.at, named('connected'));
+      return back !== undefined && Math.abs(back.at - expiryMs) <= TICK_MS;
+    });
+}
+
 /** `silence` is the ZKFC's own record of how long it has received nothing from ZooKeeper. */
 function startOfSilence(scene: Scene, silence: Observation | undefined, timeoutMs: number): Start {
   const expiryMs = (scene.expiry ?? scene.symptom).at;
@@ -83,6 +95,8 @@ function startOfSilence(scene: Scene, silence: Observation | undefined, timeoutM
     const note = `ZooKeeper ${event}, which restarted the session timeout. The fault occurred earlier.`;
     return { at: restart.at, uncertaintyMs: null, note };
   }
+  const outage = silence === undefined ? outageUntil(scene, expiryMs, timeoutMs) : undefined;
+  if (outage !== undefined) return { at: outage.at, uncertaintyMs: null, note: FIRST_SYMPTOM };
   // The last heartbeat is up to a third of the timeout before the fault, and the expiry up to a tick late.
   // A follower that is lost too can also have withheld the heartbeats of half a tick from its leader.
   const tickMs = silence === undefined ? Math.min(TICK_MS, timeoutMs / 2) : 0;

@@ -56,6 +56,7 @@ function differencesOf({ beganMs, phases, failedPromotions }, incident, faultsMs
   const fromMs = Math.max(beganMs, startMs);
   const differences = LOGGED.flatMap((phase, index) => {
     if (unknownPhases.includes(phase) && unknownPhases.includes(LOGGED[index + 1])) return [];
+    if (![...phases, ...incident.phases].some((each) => each.phase === phase)) return [];
     const errorMs = Math.max(fromMs, logs[phase]) - Math.max(fromMs, panel[phase]);
     const isClose = Math.abs(errorMs) <= (TOLERANCES_MS[phase] ?? TIMESTAMP_MS);
     return isClose ? [] : `the end of ${phase} differs by ${Math.round(errorMs)} ms`;
