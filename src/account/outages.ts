@@ -136,8 +136,11 @@ function followed(open: Open, account: Account, stall: Stall | undefined, atMs: 
 }
 
 /** Whether events show that no write can be durable. Hadoop then acknowledges a repeated mkdirs from memory. */
-export const isFromMemory = ({ open }: Outages, atMs: number): boolean =>
-  open !== undefined && !open.isSlow && open.takeovers.length === 0 && atMs - open.beganMs > IN_FLIGHT_MS;
+export function isFromMemory({ open }: Outages, atMs: number, by = open?.from): boolean {
+  if (open === undefined || open.isSlow || open.takeovers.length > 0) return false;
+  // The first write of the next active can be dated before its promotion.
+  return by === open.from && atMs - open.beganMs > IN_FLIGHT_MS;
+}
 
 /** Gives the last outage the final form of its failover, which ends with the first write. */
 export function withServed(outages: Outages, { last }: Account): Outages {

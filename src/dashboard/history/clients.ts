@@ -26,7 +26,7 @@ const STALLED_MS = 500;
 const KEPT_STALLS = 32;
 
 export function withAcks(service: Service, { fromMs, toMs }: Tally, operation: OperationFact | undefined): Service {
-  if (isFromMemory(service.outages, fromMs)) return service;
+  if (isFromMemory(service.outages, fromMs, operation?.by)) return service;
   const { account: before, acks = { firstMs: fromMs, lastMs: fromMs, stalls: [] } } = service;
   const ms = Math.min(fromMs - acks.lastMs, operation?.tookMs || Infinity);
   const stalls = ms > STALLED_MS ? [...acks.stalls, { endedMs: fromMs, ms }].slice(-KEPT_STALLS) : acks.stalls;
