@@ -47,6 +47,14 @@ function _halab_check_merge {
   _halab_spare_storage "$_halab_as"
 }
 
+# _halab_check_overwrite SOURCE: refuses to copy the machine's storage, which is not the host's, over the user's files.
+function _halab_check_overwrite {
+  local each
+  for each in "${_halab_storage[@]}"; do
+    [[ $each != "$1"/* || ! -e $each || ! -e $_halab_at${each#"$1"} ]] || _halab_refuse_parent "$1" "$each"
+  done
+}
+
 # Exits if the sources need separate commands, and otherwise returns.
 function _halab_copy {
   local at source name target directory is_plain=1 status=0
@@ -64,7 +72,7 @@ function _halab_copy {
   fi
   for at in "${_halab_sources[@]}"; do
     source=${_halab_words[at]} name=${source%"${source##*[!/]}"} name=${name##*/}
-    [[ $_halab_name:$source != rsync:*/ ]] || name=.
+    [[ $_halab_name:$source != rsync:*/ && $_halab_name:$name != cp:.. ]] || name=.
     targets[at]=$target runs[at]=
     if [[ -z $_halab_exact && -d $directory/ ]]; then
       _halab_locate "$directory/$name" "${_halab_access#unlink}"
@@ -75,6 +83,7 @@ function _halab_copy {
       fi
     else _halab_side=${_halab_sides[_halab_target]} _halab_as=${_halab_names[_halab_target]} _halab_at=$directory; fi
     [[ $_halab_side != machine ]] || _halab_check_merge "$source"
+    [[ $_halab_side:${_halab_sides[at]-} != machine:machine ]] || _halab_check_overwrite "${_halab_names[at]}"
     [[ ${_halab_names[_halab_target]} == "$HALAB_DIR"/* ]] || _halab_announce "$_halab_name" "$_halab_at"
     [[ $_halab_name == mv && ${_halab_sides[at]-} == machine ]] || continue
     _halab_spare_parent "${_halab_names[at]}"

@@ -113,6 +113,9 @@ export function openShell(drawn) {
         }[has],
       );
     },
-    wipe: () => expect(run(halab, ['down', '--wipe', '--dir', lab], outside).status).toBe(0),
+    wipe() {
+      const { status, signal, error, stderr } = run(halab, ['down', '--wipe', '--dir', lab], outside);
+      expect(status, `${signal} ${error} ${stderr}`).toBe(0);
+    },
   };
 }

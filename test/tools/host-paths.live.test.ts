@@ -40,7 +40,8 @@ function buildTwin(machine, twin, onHost) {
   }
 }
 
-test.for(SEEDS)("the machine's storage is unchanged, and no other file is lost: seed %i", (seed) => {
+// The last seed copies the parent of the storage over a directory of the user's.
+test.for([...SEEDS, 998_113])("the machine's storage is unchanged, and no other file is lost: seed %i", (seed) => {
   const { steps, removals: _removals, plainLines: _lines, ...drawn } = drawCase(seed);
   const { box, lab, machine, outside, inside, warnings, openSecondTerminal, wipe } = openShell(drawn);
   const twin = { ...variablesFor(join(box, 'twin'), drawn), HADOOP_CONF_DIR: join(box, 'twin/conf') };
