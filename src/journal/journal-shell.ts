@@ -357,9 +357,10 @@ export class JournalShell {
   /**
    * After a failed effect the disk alone knows what is true: calls under way are refused, and the disk is read anew.
    * Like Apache's JournalNode, the process survives write errors. No segment is open after the reload, so it refuses
-   * edits until the writer starts the next one.
+   * edits until the writer starts the next one. As after a restart, a probe sees that from the count of batches.
    */
   #failed(error: unknown): void {
+    this.counters.batchesWritten = 0;
     this.#refuseCalls(reasonOf(error));
     this.#backlog = this.#rests.map(() => ({ type: 'close' }));
     void this.#reload(this.#journal);

@@ -29,8 +29,11 @@ const truthOf = (arena) => ({
   isSettled: arena.lab.isSettled,
 });
 
-/** The JournalNodes restart under an idle active; a failover begins during a probe; a slow demotion aborts. */
-const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [175, 237, 675229];
+/**
+ * The JournalNodes restart under an idle active; a failover begins during a probe; a slow demotion aborts; a failed
+ * promotion closes the JournalNodes' segments.
+ */
+const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [175, 237, 675229, 851889];
 
 test.for([...seedsOf(1, 30), ...HARD_SEEDS])('seed %i', { timeout: 120_000 }, (seed) =>
   inCase(seed, async ({ arena, dice, pass, injectFaults }) => {
