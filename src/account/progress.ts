@@ -94,9 +94,12 @@ export function waitOf(
   if (needsElection(account)) return { kind: 'election', text: 'Waiting for ZooKeeper to elect a leader' };
   if (lock === undefined) return undefined;
   const silentMs = lockSilentSince(account);
-  const text = factsOf(account, lock.zkfc).hasLeft
-    ? `Waiting for ZooKeeper to end the session of ${lock.zkfc}`
-    : `${lock.zkfc} still holds the lock`;
+  // A ZKFC that has joined again has a new session, and the lock belongs to its old one.
+  const { hasLeft, joinedMs = -Infinity } = factsOf(account, lock.zkfc);
+  const text =
+    hasLeft || joinedMs > progress.takeover.beganMs
+      ? `Waiting for ZooKeeper to end the session of ${lock.zkfc}`
+      : `${lock.zkfc} still holds the lock`;
   if (silentMs === undefined)
     return isPast(progress.takeover, 'expire') ? undefined : { kind: 'lock', target: lock.zkfc, text };
   // A new leader starts the timeout of every session again.

@@ -44,8 +44,11 @@ test.for(seeds)('the events give every outage, with the faults that prolonged it
   expect(await complaintsAbout(trial, trial.listed), faults).toEqual([]);
 });
 
-/** An isolated leader, an outage between two writes, and one in which the old active acknowledged a write. */
-const panelSeeds = [...seedsOf(1, 4), ...(process.env.ORACLE_SEEDS ? [] : [340004, 340028, 340034])];
+/**
+ * An isolated leader, an outage between two writes, one in which the old active acknowledged a write, and a ZKFC that
+ * joins again while its old session has the lock.
+ */
+const panelSeeds = [...seedsOf(1, 4), ...(process.env.ORACLE_SEEDS ? [] : [340004, 340028, 340034, 571766])];
 
 test.for(panelSeeds)('the dashboard lists the same, and its panel is consistent: seed %i', async (seed) => {
   const { listener, watch, panels, screen } = panelWatcher();
