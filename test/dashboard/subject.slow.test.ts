@@ -56,7 +56,7 @@ function judgeSubject(text, { panel: [title, ...body] }, { arena, promotedMs }) 
 }
 
 function judgeNames(text, { arena }) {
-  expect(text).not.toMatch(/link cut: .* ↔ all/);
+  expect(text).not.toMatch(/link cut: [^│\n]* ↔ all/);
   for (const { id, fault } of arena.faults())
     for (const row of text.split('\n'))
       if (new RegExp(`\\b${id}\\b`).test(row.replace(/:heal.*/, '')) && !row.includes('…'))

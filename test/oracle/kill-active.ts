@@ -6,6 +6,8 @@ import { clientNamenodeProtocol } from '../../src/wire/hadoop/protocols/client-n
 import { createRpcClient } from '../../src/wire/hadoop/rpc/client.js';
 
 const PAUSE_MS = 50;
+/** As the manual says. The witness waits longer. */
+const WRITER_TIMEOUT_MS = 2000;
 export const LIMIT_MS = 40_000;
 
 function startWitness(arena, writes) {
@@ -78,10 +80,11 @@ export function falseStatements({ refusal, passed, rounds, error, writes, killed
     ({ sentMs, atMs, by }) => atMs > killMs && sentMs < startMs && !(movesActive && by === result.from),
   );
   const first = served.find(({ atMs }) => atMs < startMs + 1000);
+  const prompt = served.find(({ sentMs, atMs }) => atMs - sentMs < WRITER_TIMEOUT_MS && atMs < startMs + 1000);
   const checks = {
     'passed without a write': passed && first === undefined,
     'denied a takeover that happened':
-      error?.code === 'NO_TAKEOVER' && movesActive && first?.atMs < killMs + LIMIT_MS - 5000,
+      error?.code === 'NO_TAKEOVER' && movesActive && prompt?.atMs < killMs + LIMIT_MS - 5000,
     'called an open outage ended': !result.outageOpen && !writes.some(({ sentMs }) => sentMs > killMs),
     'named a NameNode that never served': passed && !writes.some(({ by, atMs }) => by === result.to && atMs > killMs),
     'restarted other roles than it killed': [...new Set(started)].sort().join() !== killed.toSorted().join(),

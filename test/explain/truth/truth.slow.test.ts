@@ -27,6 +27,8 @@ test.for(seedsOf(13, 14))('intact logs lead to no false statement: seed %i', asy
   const recorded = await recordSimulated(seed);
   skip(recorded.discarded !== undefined, recorded.discarded);
   const result = await evaluate(recorded, 'intact');
+  const isLogged = result.logs.some(({ text, firstLine }) => text.split('\n').length > firstLine);
+  skip(!isLogged, 'every daemon that could have logged the incident was lost with it');
   expect(result, replayLine(recorded, 'intact')).toMatchObject({
     isFalseAllClear: false,
     wrongCauses: [],
