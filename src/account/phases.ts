@@ -242,8 +242,10 @@ export function activationRequested(account: Account, zkfc: string, atMs: number
   const to = monitoredBy(account, zkfc);
   // After a reconnection, the old ZKFC repeats this request under the lock that it never lost.
   const isRepeat = zkfc === activeZkfcOf(account) && zkfc === account.lock?.zkfc && !isPast(account.running, 'elect');
+  // A late request of its earlier attempt can have promoted the NameNode while the ZKFC was still fencing.
+  const hasFenced = account.running?.fencing.some(({ by }) => by === zkfc);
   return withRunning(account, (running) => ({
-    ...(isRepeat ? running : endPhase(running, 'fence', atMs)),
+    ...(isRepeat && !hasFenced ? running : endPhase(running, 'fence', atMs)),
     to,
     setback: running.setback?.step === 'fencing' ? undefined : running.setback,
   }));
