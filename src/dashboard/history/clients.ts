@@ -23,13 +23,15 @@ export interface Service {
 
 /** Clients that have had no answer for this long count as waiting. */
 const STALLED_MS = 500;
+/** A shorter wait is the ordinary time of a write. */
+const SLOW_MS = 50;
 const KEPT_STALLS = 32;
 
 export function withAcks(service: Service, { fromMs, toMs }: Tally, operation: OperationFact | undefined): Service {
   if (isFromMemory(service.outages, fromMs, operation?.by)) return service;
   const { account: before, acks = { firstMs: fromMs, lastMs: fromMs, stalls: [] } } = service;
   const ms = Math.min(fromMs - acks.lastMs, operation?.tookMs || Infinity);
-  const stalls = ms > STALLED_MS ? [...acks.stalls, { endedMs: fromMs, ms }].slice(-KEPT_STALLS) : acks.stalls;
+  const stalls = ms > SLOW_MS ? [...acks.stalls, { endedMs: fromMs, ms }].slice(-KEPT_STALLS) : acks.stalls;
   const outages = service.acks ? withWriterGap(service.outages, before, fromMs - ms, fromMs) : service.outages;
   const next = { ...service, outages, acks: { ...acks, lastMs: toMs, stalls } };
   const { last } = before;
