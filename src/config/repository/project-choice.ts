@@ -31,14 +31,20 @@ function likeness(a: string, b: string): number {
   return commonDir([a, b]).length + words(a).filter((word) => words(b).includes(word)).length;
 }
 
-/** The project with the services of the nearest other one that runs its ZooKeeper servers and no NameNode. */
+const networksOf = ({ services }: ReadProject): readonly string[] => services.flatMap(({ networks }) => networks);
+
+/**
+ * The project with the services of another one that runs its ZooKeeper servers and no NameNode. One on the same network
+ * comes first, and then the nearest.
+ */
 export function withZooKeeper(project: ReadProject, outline: Outline, others: () => readonly Found[]): ReadProject {
   const { quorum } = outline;
   if (quorum.length === 0 || servicesOn(project, quorum).length > 0) return project;
   const nearness = ({ files: [file = ''] }: ReadProject): number => likeness(file, project.files[0] ?? '');
+  const isLinked = (other: ReadProject): boolean => networksOf(other).some((it) => networksOf(project).includes(it));
   const [second] = likelyProjects(others(), undefined)
     .filter((other) => servicesOn(other, quorum).length > 0 && nameNodeCount(other, outline) === 0)
-    .toSorted((a, b) => nearness(b) - nearness(a));
+    .toSorted((a, b) => Number(isLinked(b)) - Number(isLinked(a)) || nearness(b) - nearness(a));
   if (second === undefined) return project;
   const known = new Set(project.services.map(({ name }) => name));
   const file = second.files.find((each) => !project.files.includes(each));
