@@ -78,7 +78,8 @@ export function startObstacle(cluster: Cluster, role: RoleState): Pick<Problem, 
     diskProblem(cluster, role, Infinity),
     ...journalNodes.map((it) => nameProblem(cluster, role, it)),
   );
-  if (own?.level === 'failed') return own;
+  // A DataNode that is running may not need to sync, but one that starts does.
+  if (own?.level === 'failed' || (role.kind === 'datanode' && own?.level === 'unknown')) return own;
   if (role.exit === undefined) return undefined;
   const kind = role.kind === 'namenode' ? 'journalnode' : role.kind === 'zkfc' ? 'zookeeper' : undefined;
   const voting = votingOf(kind === undefined ? [] : cluster.ofKind(kind));

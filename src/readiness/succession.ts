@@ -48,6 +48,10 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     const cannotPromote = cluster.actives.length === 0 && nameNode.answers && mayWinBlindly(cluster, nameNode);
     return isHolder(nameNode) && (cannotPromote || promotion.some(({ keepsLock }) => keepsLock));
   });
+  // Once the fencing works, a holder that cannot serve gives way to a standby that has no other problem.
+  const unfenced = stuck.some(({ promotion }) => promotion.some(({ keepsLock }) => keepsLock))
+    ? candidates.filter((each) => allOf(each).every((it) => it.keepsLock || isUsable(it)))
+    : [];
   const bestRank = Math.min(...(stuck.length > 0 ? stuck : candidates).map(rank));
   const best = candidates
     .filter((each) => rank(each) === bestRank && !wouldReturnInVain(cluster, ensemble, each, candidates))
@@ -74,7 +78,9 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
   return {
     concerns: [...best.flatMap(allOf), ...rivals].map(named),
     successors: best.filter((each) => !allOf(each).some(hasFailed)).map(({ nameNode }) => nameNode),
-    contenders: [...new Set(stuck.length > 0 ? stuck : [...best, ...candidates])].map(({ nameNode }) => nameNode),
+    contenders: [...new Set(stuck.length > 0 ? [...stuck, ...unfenced] : [...best, ...candidates])].map(
+      ({ nameNode }) => nameNode,
+    ),
   };
 }
 
