@@ -308,6 +308,7 @@ export class Leader implements Machine<LeaderInput, LeaderEffect> {
     if (refusal !== undefined) return this.#hangUp(id, refusal, effects);
     // Also by DIFF: its disk may be another one than that which acknowledged more.
     this.#broadcast.takeBack(sid, plan.mode === 'SNAP' ? committed : plan.after);
+    this.#learners.supersede(learner, this.#broadcast.lastProposed);
     // A change that was under way when we came is agreed on with our epoch.
     const members = Buffer.from((this.#members.next ?? this.#members.active).text);
     effects.push({ type: 'synchronize', learner: id, sid, plan, committed, observer });
@@ -359,8 +360,8 @@ export class Leader implements Machine<LeaderInput, LeaderEffect> {
 
   // --- broadcast
 
-  #acknowledge({ sid, observer, isSuperseded }: LearnerHandler, zxid: bigint, effects: LeaderEffect[]): void {
-    if (!observer && !isSuperseded) this.#broadcast.acknowledge(sid, zxid, effects);
+  #acknowledge({ sid, observer, outdatedUpTo }: LearnerHandler, zxid: bigint, effects: LeaderEffect[]): void {
+    if (!observer && zxid > outdatedUpTo) this.#broadcast.acknowledge(sid, zxid, effects);
   }
 
   #serving(learner: LearnerHandler, p: QuorumPacket, effects: LeaderEffect[]): void {

@@ -20,8 +20,8 @@ export interface LearnerHandler {
   peerLastZxid: bigint;
   /** How it gets our history. From then on all that is proposed is sent to it. */
   sync: SyncKind | undefined;
-  /** Its server has synchronized over a later connection, and may have dropped what late ACKs on this one confirm. */
-  isSuperseded: boolean;
+  /** ACKs up to this zxid do not count: its server has reconnected since, and may have truncated those proposals. */
+  outdatedUpTo: bigint;
   readonly connectedMs: number;
   heardMs: number;
   /** The oldest proposal it has not acknowledged, as far as we look, and since when. */
@@ -110,7 +110,7 @@ export class LearnerHandlers {
       phase: 'info',
       peerLastZxid: 0n,
       sync: undefined,
-      isSuperseded: false,
+      outdatedUpTo: 0n,
       connectedMs: nowMs,
       heardMs: nowMs,
       waitingFor: 0n,
@@ -133,12 +133,16 @@ export class LearnerHandlers {
       return `too many concurrent syncs: ${others} learners get the same as server ${handler.sid}`;
     handler.sync = kind;
     handler.waitingFor = 0n;
-    for (const earlier of this.all()) {
-      if (earlier === handler) break;
-      if (earlier.sid === handler.sid) earlier.isSuperseded = true;
-    }
     this.#choose();
     return undefined;
+  }
+
+  /** Discounts the ACKs that may still be on their way on the earlier connections of this one's server. */
+  supersede(handler: LearnerHandler, lastProposed: bigint): void {
+    for (const earlier of this.all()) {
+      if (earlier === handler) return;
+      if (earlier.sid === handler.sid) earlier.outdatedUpTo = lastProposed;
+    }
   }
 
   #choose(): void {
