@@ -48,7 +48,7 @@ export const TIERS = {
     maxWorkers: Math.floor(1.5 * CORES),
     testTimeout: 900_000,
   },
-  apache: { ...apache, include: APACHE, exclude: [...APACHE_TIMED, ...RELEASES] },
+  apache: { ...apache, include: APACHE, exclude: [...APACHE_TIMED, ...RELEASES], maxWorkers: Math.floor(1.5 * CORES) },
   'apache-timed': { ...apache, include: APACHE_TIMED, maxWorkers: 1 },
   releases: { ...apache, include: RELEASES, maxWorkers: 1 },
 };
