@@ -84,7 +84,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: "return [{ type: 'fenced', ok: true, reason: '' }];",
     scenario: 'ha',
     caughtBy: ['ActiveBeforeFenced'],
-    from: 9,
+    from: 21,
   },
   {
     name: 'an ephemeral node stays when its session ends',
@@ -269,7 +269,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'await local;',
     scenario: 'ha',
     caughtBy: ['AcceptedBeyondFence', 'AcknowledgedWriteKept', 'ReadsSeeAcknowledged'],
-    from: 38,
+    from: 64,
   },
   {
     name: 'fencing is reported and not done',
@@ -430,6 +430,7 @@ export const MUTANTS: readonly Mutant[] = [
     scenario: 'ha',
     caughtBy: ['AbortJustified'],
     strikes: [{ atMs: 12_000, type: 'kill', target: 'jn3', forMs: 4000 }],
+    from: 50,
   },
   {
     name: 'a client of a lock forgets a node whose creation was not answered',
