@@ -67,7 +67,9 @@ export function promotionOf(
     // A standby that runs is the one that was meant to take over.
     const distance = !answers ? 1 : haState === 'OBSERVER' ? 2 : 0;
     const lasting = [...shared, ...own].filter(isLasting);
-    const repairs = decisiveCauses(needsOf(lasting)).length + otherCausesOf(lasting).length;
+    // One command starts all roles of a host.
+    const steps = new Set(decisiveCauses(needsOf(lasting)).map((cause) => causeKey(wholeCause(cluster, cause))));
+    const repairs = steps.size + otherCausesOf(lasting).length;
     const isOpen = own.some(({ remedy }) => remedy.needsDecision);
     return { nameNode, own, cost: [Math.max(0, ...own.map(rankOf)), Number(isOpen), repairs, distance] };
   });

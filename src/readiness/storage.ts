@@ -176,6 +176,14 @@ function dataNodeDefects(cluster: Cluster, { id, stored: { clusterId } = {} }: R
   const twins = own.filter((a) => a.stored?.uuid && own.some((b) => b !== a && b.stored?.uuid === a.stored?.uuid));
   // One at a time, because the twin may have the only other replica.
   const spare = twins.findLast(({ stored }) => stored?.hasOnlyCopy === false);
+  // An empty DataNode takes the clusterID of the first NameNode that answers.
+  const others = cluster.ofKind('namenode').filter(({ stored }) => (stored?.clusterId ?? clusterId) !== clusterId);
+  const wipe = (reason: string): Repair =>
+    prepared(
+      cluster,
+      { purpose: `the DataNodes get the clusterID of ${id}`, stopped: others },
+      wipeStep(cluster, foreign, reason),
+    );
   return [
     ...defect(
       foreign,
@@ -185,8 +193,8 @@ function dataNodeDefects(cluster: Cluster, { id, stored: { clusterId } = {} }: R
       ],
       'datanodes-unregistered/cluster-id',
       withBlocks.length > 0
-        ? withCure(keepOrDiscard(withBlocks), wipeStep(cluster, foreign, ''), `the blocks of ${EARLIER_FILES}`)
-        : wipeStep(cluster, foreign, 'They hold no blocks.'),
+        ? withCure(keepOrDiscard(withBlocks), wipe(''), `the blocks of ${EARLIER_FILES}`)
+        : wipe('They hold no blocks.'),
     ),
     ...defect(
       twins,

@@ -4,7 +4,7 @@ import { causeKey } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { fencingConcerns } from './fencing.js';
 import { linkProblem } from './infrastructure.js';
-import { concernOf, isUsable, limitingOf, rankOf, unverified, type Concern } from './problem.js';
+import { concernOf, isUsable, limitingOf, rankOf, unverified, type Concern, type Problem } from './problem.js';
 import { absenceOf, asStandby, candidateOf, type Candidate } from './standby.js';
 import type { Ensemble } from './zookeeper.js';
 
@@ -33,8 +33,14 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     .map((each) => absenceOf(cluster, each));
   if (absences.every((absence) => absence?.level === 'failed')) {
     const { active } = cluster;
-    const meaning = { title: 'no standby', deciding: limitingOf(absences, 1), names: { active: active?.id } };
-    const concerns = concernOf('no-standby', absences, meaning);
+    const blocked = active === undefined ? [] : absences.filter((it) => meetsFaultOnReturn(cluster, ensemble, it));
+    const aside = blocked.length < absences.length ? blocked : [];
+    const named = absences.filter((it) => !aside.includes(it));
+    const meaning = { title: 'no standby', deciding: limitingOf(named, 1), names: { active: active?.id } };
+    const concerns = [
+      ...concernOf('no-standby', named, meaning),
+      ...concernOf('no-standby', aside).map(asLostRedundancy),
+    ];
     return {
       concerns: active === undefined ? concerns : concerns.map(withPurpose),
       successors: [],
@@ -49,8 +55,9 @@ export function succession(cluster: Cluster, ensemble: Ensemble | undefined): Su
     return isHolder(nameNode) && (cannotPromote || promotion.some(({ keepsLock }) => keepsLock));
   });
   // Once the fencing works, a holder that cannot serve gives way to a standby that has no other problem.
-  const unfenced = stuck.some(({ promotion }) => promotion.some(({ keepsLock }) => keepsLock))
-    ? candidates.filter((each) => allOf(each).every((it) => it.keepsLock || isUsable(it)))
+  const hangs = ({ promotion }: Candidate): boolean => promotion.some(({ keepsLock }) => keepsLock);
+  const unfenced = stuck.some(hangs)
+    ? candidates.filter((each) => hangs(each) && allOf(each).every((it) => it.keepsLock || isUsable(it)))
     : [];
   const bestRank = Math.min(...(stuck.length > 0 ? stuck : candidates).map(rank));
   const best = candidates
@@ -91,6 +98,16 @@ const failuresOf = (candidate: Candidate): readonly string[] =>
     .flatMap(({ id, rootCauses = [] }) =>
       rootCauses.length > 0 ? rootCauses.map((it) => `${id} ${causeKey(it)}`) : id,
     );
+
+/** Whether a fault other than the cause of its absence would keep a NameNode out of the election. */
+function meetsFaultOnReturn(cluster: Cluster, ensemble: Ensemble | undefined, absence: Problem | undefined): boolean {
+  const nameNode = cluster.role(absence?.role);
+  const zkfc = nameNode && ensemble && cluster.zkfcOf(nameNode);
+  if (nameNode === undefined || zkfc === undefined) return false;
+  const link = linkProblem(cluster, zkfc, nameNode);
+  const known = (absence?.remedy.causes ?? []).map(causeKey);
+  return link?.level === 'failed' && (link.remedy.causes ?? []).some((cause) => !known.includes(causeKey(cause)));
+}
 
 /** An absent NameNode is no way around a standby if each failure, such as a lack of DataNodes, would await it too. */
 function wouldReturnInVain(

@@ -43,7 +43,9 @@ const lacks =
 /** Besides the root causes, a headline can name a setting or a state that a command ends. */
 function causesIn(headline, finding, { findings }) {
   const states = findings.filter(
-    (each) => each.rootCauses.length === 0 && /^(hdfs|haadmin|restart)/.test(each.command) && each.id !== 'no-active',
+    (each) =>
+      each.rootCauses.length === 0 &&
+      (each.id === 'no-active' ? /^haadmin -transitionToStandby/ : /^(hdfs|haadmin|restart)/).test(each.command),
   );
   return [
     ...finding.rootCauses,
