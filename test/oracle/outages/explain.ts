@@ -14,6 +14,8 @@ const TOLERANCES_MS = {
   // The next record also waits for the recovery of the NameNode's own directories, which takes a few syncs.
   recover: 50,
 };
+/** How long after a short cut TCP delivers what it has held up. */
+const RETRANSMISSION_MS = 5000;
 /** Logs do not show a client's first write. */
 const LOGGED = PHASES.filter((phase) => phase !== 'serve');
 
@@ -22,7 +24,15 @@ export async function recordRun(seed, options) {
   const { listener, textOf } = simulatedLogs();
   const run = await runOutages(seed, { ...options, listener });
   const logs = mappedRoles(run.map).map(({ id }) => ({ name: `${id}.log`, text: textOf(id) }));
-  return { seed, logs, takeovers: takeoversOf(run), faultsMs: run.injected.map(({ atMs }) => atMs) };
+  // If a ZKFC dies during a cut, ZooKeeper logs its closed connection only after that cut. No log shows the delay.
+  const closings = logs.flatMap(({ text }) => text.match(/^.{23}(?=.*Unable to read additional data)/gm) ?? []);
+  const repairsMs = run.entries.flatMap(({ kind, phase, wallMs }) =>
+    kind === 'fault' && phase === 'ended' ? wallMs : [],
+  );
+  const delayedMs = closings
+    .map((time) => Date.parse(`${time.replace(' ', 'T').replace(',', '.')}Z`))
+    .filter((atMs) => repairsMs.some((ms) => ms <= atMs && atMs < ms + RETRANSMISSION_MS));
+  return { seed, logs, takeovers: takeoversOf(run), faultsMs: [...run.injected.map(({ atMs }) => atMs), ...delayedMs] };
 }
 
 /** When each phase ended. One that did not occur ended with the one before it. */
