@@ -80,7 +80,10 @@ export function startObstacle(cluster: Cluster, role: RoleState): Pick<Problem, 
   );
   // A DataNode that is running may not need to sync, but one that starts does.
   if (own?.level === 'failed' || (role.kind === 'datanode' && own?.level === 'unknown')) return own;
-  if (role.exit === undefined) return undefined;
+  // A ZKFC cannot start without ZooKeeper. Servers that are down have a finding of their own, which comes first.
+  const isCutOff = (): boolean =>
+    cluster.ofKind('zookeeper').some((it) => !isDown(it) && linkProblem(cluster, role, it));
+  if (role.exit === undefined && !(role.kind === 'zkfc' && isCutOff())) return undefined;
   const kind = role.kind === 'namenode' ? 'journalnode' : role.kind === 'zkfc' ? 'zookeeper' : undefined;
   const voting = votingOf(kind === undefined ? [] : cluster.ofKind(kind));
   const problems = voting.voters.map((member) =>
