@@ -57,8 +57,8 @@ function judgeSubject(text, { panel: [title, ...body] }, { arena, promotedMs }) 
 
 function judgeNames(text, { arena }) {
   expect(text).not.toMatch(/link cut: [^│\n]* ↔ all/);
+  // An id that its description follows needs no other.
   for (const { id, fault } of arena.faults())
-    // An id that its description follows needs no other.
     for (const row of text.split('\n'))
       if (new RegExp(`\\b${id}\\b(?! \\()`).test(row.replace(/:heal.*/, '')) && !row.includes('…'))
         expect(text, row).toContain(faultName(fault).split(' ')[0]);
