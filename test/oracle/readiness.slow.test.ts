@@ -71,7 +71,7 @@ test('with groups and weights, no verdict is unknown or a false alarm', async ()
 
 test.each([
   ['safe mode', 'safe-mode', 'if (!safeMode)', 'if (true)'],
-  ['a missing standby', 'succession', "concernOf('no-standby', named,", "concernOf('no-standby', [],"],
+  ['a missing standby', 'succession', "concernOf('no-standby', named,", "((..._) => [])('no-standby', named,"],
   ["the standby's ZKFC", 'standby', "concernOf('standby-zkfc', [control],", "concernOf('standby-zkfc', [],"],
   ['a fencing command that fails', 'fencing', 'if (!method.succeeds)', 'if (false)'],
 ])('the oracle catches a model that ignores %s', async (_, file, find, replace) => {
