@@ -113,6 +113,8 @@ export interface RoleState {
   /** NameNode: the block pool of the namespace in its memory, and the number of files and directories in it. */
   readonly blockPoolId?: string;
   readonly files?: number;
+  /** NameNode: the number of blocks of which it knows no usable replica, if there are any. */
+  readonly missingBlocks?: number;
   readonly failedDirectories?: readonly string[];
   /** NameNode: the time of its newest image, and the number of transactions after it. */
   readonly checkpoint?: { readonly atMs: number; readonly txnsSince: number };

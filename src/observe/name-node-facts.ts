@@ -25,6 +25,7 @@ export function nameNodeFacts(bean: Bean): Partial<RoleState> {
     ...(typeof bean.Safemode === 'string' && safeModeFacts(bean.Safemode)),
     ...(typeof bean.BlockPoolId === 'string' && { blockPoolId: bean.BlockPoolId }),
     ...(typeof bean.FilesTotal === 'number' && { files: bean.FilesTotal }),
+    ...(Number(bean.NumberOfMissingBlocks) > 0 && { missingBlocks: Number(bean.NumberOfMissingBlocks) }),
     ...(failed instanceof Object && { failedDirectories: Object.keys(failed) }),
     ...(typeof MillisSinceLastLoadedEdits === 'number' && { sinceEditsMs: MillisSinceLastLoadedEdits }),
     ...(typeof LastCheckpointTime === 'number' && {

@@ -5,7 +5,7 @@ import type { RoleState } from '../observe/cluster-state.js';
 import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition } from './conditions.js';
-import { activeDataNodeConcerns } from './data-nodes.js';
+import { activeDataNodeConcerns, missingBlockConcerns } from './data-nodes.js';
 import { CLIENTS, dueToDisk, holdProblem, linkProblem } from './infrastructure.js';
 import {
   act,
@@ -46,6 +46,7 @@ export function activeConcerns(
       ...(refusal?.level === 'failed' && { level: 'degraded', blocksWrites: true }),
     }),
     ...activeDataNodeConcerns(cluster, active),
+    ...missingBlockConcerns(cluster, active),
     ...(ensemble === undefined ? [] : lockConcerns(cluster, active, ensemble)),
     ...checkpointConcerns(cluster, active),
   ];

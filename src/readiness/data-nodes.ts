@@ -58,6 +58,17 @@ const noBlocks = ({ id }: RoleState, isSoNow: boolean): Pick<Concern, 'names' | 
     ? { names: { namenode: 'any NameNode' }, detail: 'A failover does not change that.' }
     : { names: { namenode: id }, detail: `Clients are affected once ${id} is promoted.` };
 
+/** A DataNode that is down does not matter to a failover, unless it may have the only replica of a block. */
+export function missingBlockConcerns(cluster: Cluster, { id, missingBlocks }: RoleState): readonly Concern[] {
+  if (missingBlocks === undefined) return [];
+  const down = cluster.ofKind('datanode').filter(isDown);
+  return riskOf(
+    'datanodes-unregistered',
+    down.map((node) => processProblem(cluster, node)),
+    { title: 'missing blocks', names: { namenode: id }, detail: `NumberOfMissingBlocks is ${missingBlocks}.` },
+  );
+}
+
 /** The active alone lacks DataNodes. It stays healthy, so no failover starts, although one would help. */
 export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): readonly Concern[] {
   const needed = minReplicationOf(active);

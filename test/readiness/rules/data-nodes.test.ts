@@ -20,6 +20,14 @@ const lacks = (more) => blocking('no-datanode', 'nn2', undefined, more);
 testVerdicts([
   [READY, [shape({ dn: 0 })]],
   [READY, [dead('dn1 dn2', { liveAt: [] })]],
+  [READY, [set('nn1', { missingBlocks: 2 })]],
+  // A standby's count lags behind the active's.
+  [READY, [dead('dn3'), set('nn2', { missingBlocks: 2 })]],
+  [
+    'at risk: missing blocks (dn2, dn3 are down)',
+    [dead('dn2 dn3'), set('nn1', { missingBlocks: 2 })],
+    risk('datanodes-unregistered', 'dn2 dn3', 'start dn2 dn3', { consequence: /^nn1 .*MissingBlocks is 2/ }),
+  ],
   [READY, [configured('namenode', { minReplication: 3 }), dead('dn1 dn2'), set('dn3', { count: 3 })]],
   [
     tooFew('dn1, dn2, dn3 are down'),
