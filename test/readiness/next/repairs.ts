@@ -11,6 +11,7 @@ export async function observe({ arena, run }) {
   return {
     roles: rolesOf(state),
     active: state.active,
+    lockHolder: state.lockHolder?.id,
     isElectionRead: !state.electionUnreadable,
     ...assessReadiness(arena.map, state),
   };
