@@ -81,8 +81,7 @@ function experiment({ seed, finding, named, isFenceHidden, epoch }, repaired, pa
       if (finding.id === 'no-active' && !cluster.arena.map.automaticFailover) await promote(cluster, roles);
     };
     // Nothing shows whether a silent NameNode is still active, so what it would need for an election is a cause too.
-    const isElected = (now) =>
-      left.length === 0 || !cluster.arena.map.automaticFailover || now.lockHolder === now.active;
+    const isElected = (now) => left.length === 0 || !cluster.arena.map.automaticFailover || now.hasActiveLock;
     // Without a full repair, a finding can also vanish because its cause has ended the active's term.
     const isGone = async (now) =>
       lacks(finding)(now) &&

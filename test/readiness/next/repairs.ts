@@ -8,10 +8,13 @@ import { copyDirectories } from './disks.js';
 
 export async function observe({ arena, run }) {
   const state = await run(() => arena.observe());
+  const roles = rolesOf(state);
+  const holder = roles.find(({ id }) => id === state.active && id === state.lockHolder?.id);
   return {
-    roles: rolesOf(state),
+    roles,
     active: state.active,
-    lockHolder: state.lockHolder?.id,
+    // The lock of a ZKFC that has died remains until its session expires.
+    hasActiveLock: roles.some(({ kind, host, answers }) => kind === 'zkfc' && answers && host === holder?.host),
     isElectionRead: !state.electionUnreadable,
     ...assessReadiness(arena.map, state),
   };
