@@ -107,9 +107,10 @@ export function withEndReported(account: Account, { role, host, injected, text, 
   });
   const disturbances = account.disturbances.map((each) => (shown.includes(each) ? { ...each, injected, text } : each));
   const renamed = { ...account, disturbances };
-  return withRunning(renamed, (running) =>
-    partsOf(account, running.cause).some((each) => shown.includes(each))
-      ? { ...running, cause: withParts(running.cause, partsOf(renamed, running.cause)) }
-      : running,
-  );
+  const revised = <T extends Takeover>(takeover: T): T =>
+    partsOf(account, takeover.cause).some((each) => shown.includes(each))
+      ? { ...takeover, cause: withParts(takeover.cause, partsOf(renamed, takeover.cause)) }
+      : takeover;
+  // A fast failover can be over before the report arrives.
+  return withRunning({ ...renamed, last: account.last && revised(account.last) }, revised);
 }

@@ -115,6 +115,9 @@ test.each([
 
 test.each([
   ['nn1 killed', 'a failed check', [released(0), takeover(20), killed(200, 'nn1')]],
+  ['nn1 killed', 'a death', [gone(0, 'nn1'), released(5), takeover(20), killed(200, 'nn1')]],
+  ['nn1 died', 'a death by a second', [gone(0, 'nn1'), released(5), takeover(20), killed(1000, 'nn1')]],
+  ['nn1 died', 'the death of another role', [gone(0, 'nn1'), takeover(20), gone(190, 'jn1'), killed(200, 'jn1')]],
   ['nn1 failed its health check', 'a kill of another role', [released(0), takeover(20), killed(200, 'jn1')]],
   ['graceful failover', 'a handover', [HANDED_OVER, takeover(20), killed(200, 'nn1')]],
   ['nn1 failed its health check', 'its return', [released(0), standby(9), takeover(20, 1), killed(200, 'nn1')]],

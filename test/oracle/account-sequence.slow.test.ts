@@ -7,7 +7,7 @@ import { complaintsAboutSequence, runSequence } from './account-sequence.js';
 import { seedsOf, trialsOf } from './seeds.js';
 
 /** Reports of the same millisecond, an end that is reported during the fence, and probes that events overtake. */
-const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [11, 15, 25, 360330, 417699, 870196, 880014, 880082, 880220];
+const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [11, 15, 25, 360330, 417699, 530020, 870196, 880014, 880082, 880220];
 const seeds = [...seedsOf(1, 5), ...HARD_SEEDS];
 
 const trials = trialsOf(async (seed) => {
