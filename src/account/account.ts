@@ -154,7 +154,7 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
     case 'RoleResumed':
       return processRuns(withStepSeen(account), event.target, atMs);
     case 'RoleLaunched':
-      return withStepSeen(account);
+      return withFacts(withStepSeen(account), event.target, { launchedMs: atMs });
     case 'RoleStarted': {
       const { voters, groups } = event.config?.zookeeper ?? account;
       return processRuns({ ...account, voters, groups, timeouts: event.config?.zkfc ?? account.timeouts }, role, atMs);
@@ -236,8 +236,10 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     }
     case 'ActivationRequested':
       return activationRequested(withFacts(account, role, { isPromoting: true }), role, atMs);
-    case 'PromotionStarted':
-      return promotionStarted(event.isForced ? promotionForced(account, atMs) : account, role, atMs);
+    case 'PromotionStarted': {
+      const next = withFacts(account, role, { promotionMs: atMs });
+      return promotionStarted(event.isForced ? promotionForced(next, atMs) : next, role, atMs);
+    }
     case 'WriterEpochEstablished':
       return active === undefined ? account : withFacts(account, active, { isSuperseded: role !== active });
     case 'HaStateChanged':

@@ -118,7 +118,10 @@ export function abortCulprits(account: Account, role: Member, sinceMs: number): 
 function safeModeCulprits(account: Account, nameNode: Member): Some {
   const { safeModeMs = NOW, isKeptSafe } = factsOf(account, nameNode.id);
   if (isKeptSafe) return [];
-  const { beganMs = NOW, from, cause } = account.last ?? {};
+  const { beganMs = NOW, from, cause, phases } = account.last ?? {};
+  // One that had recovered before the lock became free has lost a fair race.
+  const freeMs = phases?.find(({ phase }) => phase === 'elect')?.beganMs ?? beganMs;
+  const unfitMs = Math.max(beganMs, freeMs - AFTERMATH_MS);
   const isCounting = account.timers.some(({ role, timer }) => role === nameNode.id && timer === 'safe-mode');
   const isMissing: Test = (some) => membersOf(account, 'datanode').some((node) => !reaches(some, nameNode, node));
   const others = pairsOf(account).filter((pair) => pair.nameNode !== nameNode);
@@ -134,7 +137,7 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
   return [
     ...(journal.length > 0 ? journal : restart),
     ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
-    ...others.flatMap((pair) => reasonsSince(account, beganMs, (some) => isUnfit(account, pair, some))),
+    ...others.flatMap((pair) => reasonsSince(account, unfitMs, (some) => isUnfit(account, pair, some))),
     // The fault for which another one lost the role may have ended before that.
     ...(cause !== undefined && from !== nameNode.id ? partsOf(account, cause) : []),
   ];
@@ -178,9 +181,11 @@ function promotionCulprits(account: Account, pair: Pair, { beganMs: sinceMs, cau
       ]),
     );
   const { isPromoting } = factsOf(account, zkfc.id);
+  const hasRequest = (factsOf(account, nameNode.id).promotionMs ?? -Infinity) >= (step?.startedMs ?? NOW);
   return firstOf(
     () => reasonsSince(account, NOW, (some) => isUnhealthy(pair, some)),
     () => (isPromoting ? reasonsSince(account, NOW, (some) => lacksJournal(account, nameNode, some)) : []),
+    () => (hasRequest ? reasonsSince(account, NOW, (some) => hasImpairedJournal(account, nameNode, some)) : []),
     () => reasonsSince(account, step?.startedMs ?? NOW, (some) => isUnhealthy(pair, some)),
     () => (isPromoting ? journalCulprits(account, nameNode, sinceMs) : zooKeeperCulprits(account, zkfc, sinceMs)),
   );
@@ -218,14 +223,18 @@ export function reconnectionCulprits(account: Account): Some {
   return zooKeeperCulprits(account, zkfc, call.startedMs - AFTERMATH_MS);
 }
 
-/** What has kept a role that was down already from starting: a host without power, or a disk that failed. */
+/**
+ * What has kept a role that was down already from starting: a host without power, a disk that failed, or the journal
+ * that a starting NameNode reads.
+ */
 export function startBlockersOf(account: Account, found: Some): Some {
-  const down = found.flatMap(
-    ({ kind, role, endedMs }) => (kind === 'down' && !endedMs && memberOf(account, role)) || [],
-  );
-  return down.flatMap((role) => {
-    const { failedStartMs } = factsOf(account, role.id);
+  return found.flatMap(({ kind, role: id, atMs, endedMs }) => {
+    const role = kind === 'down' && !endedMs ? memberOf(account, id) : undefined;
+    if (role === undefined) return [];
+    const { launchedMs = -Infinity, failedStartMs } = factsOf(account, role.id);
+    const isLoading = role.kind === 'namenode' && launchedMs > Math.max(atMs, failedStartMs ?? atMs);
     return [
+      ...(isLoading ? reasonsSince(account, NOW, (some) => lacksJournal(account, role, some)) : []),
       ...inForce(account).filter(({ injected }) => injected?.verb === 'lost power' && injected.target === role.host),
       ...(failedStartMs === undefined ? [] : since(account, failedStartMs).filter((each) => !canWrite([each], role))),
     ];

@@ -76,12 +76,16 @@ export interface Lock {
 
 /** What a role's current process has reported. */
 export interface RoleFacts {
+  /** When the lab last launched the role. It is down until it reports its start. */
+  readonly launchedMs?: number;
   /** When a start of a role that was down last failed. */
   readonly failedStartMs?: number;
   /** A NameNode believes that it is active. */
   readonly isActive?: boolean;
   /** Another NameNode has obtained a newer epoch since, so this one cannot commit edits. */
   readonly isSuperseded?: boolean;
+  /** When a NameNode last began its transition to active. */
+  readonly promotionMs?: number;
   readonly isObserver?: boolean;
   readonly isInSafeMode?: boolean;
   /** When a NameNode last entered safe mode. */

@@ -83,6 +83,19 @@ const LOST_LEADER = [
   [paused(0, 'zk3'), killed(100, 'nn1'), the.unanswered(110), the.left(110), the.looking(10_000, 'zk1', 'zk2')],
   [the.elected(10_200, 'zk2', 'zk1'), the.expired(21_000, 'zk2'), takeover(21_010)],
 ];
+const SLOW_PROMOTION = [
+  [the.injected(-9, the.link('delay', 'nn2', 'jn1 jn2', { delayMs: 300 })), VACANT, locked(20), activating(70)],
+  [the.waiting(70, 'zkfc2', the.ACTIVATION), promotion(13_000).slice(1)],
+];
+const RESTARTED = [
+  [paused(-900, 'zkfc2'), VACANT, frozen(100, 9000, 'jn2'), frozen(100, 9000, 'jn3')],
+  [the.started(9100, 'nn1'), takeover(9200, 1, 9n)],
+];
+const BACK_IN_SAFE_MODE = [
+  ['nn1', 'zkfc1'].map((id) => [killed(0, id, { host: 'm1' }), the.started(60_000, id)]),
+  [the.safeMode(60_010, 'nn1', 'startup'), the.expired(65_000), takeover(65_010, 1, 9n)],
+  event(90_000, 'nn1', 'SafeModeLeft'),
+];
 
 test.each([
   ['a frozen leader', { 'zk3 paused': ['expire', 21] }, LOST_LEADER],
@@ -111,6 +124,47 @@ test.each([
     'a winner that is killed late in a slow promotion',
     { 'nn2 killed': ['recover', 9] },
     [VACANT, locked(20), activating(70), killed(9000, 'nn2'), the.started(9100, 'nn1'), takeover(9200, 1, 9n)],
+  ],
+  [
+    'a slow journal after a cut from the ZKFC',
+    { 'link cut: zkfc2 ↔ nn2': ['recover', 4], '300 ms latency: nn2 ↔ jn1, jn2': ['recover', 9] },
+    [during(-9, 4000, cut('zkfc2', 'nn2')), SLOW_PROMOTION, the.promoting(4100)],
+  ],
+  [
+    'a slow journal after a freeze during the promotion',
+    { 'nn2 paused': ['recover', 4], '300 ms latency: nn2 ↔ jn1, jn2': ['recover', 9] },
+    [SLOW_PROMOTION, the.promoting(80), frozen(100, 4100, 'nn2')],
+  ],
+  [
+    'a request that arrives long after a cut',
+    { 'link cut: zkfc2 ↔ nn2': ['recover', 7], '300 ms latency: nn2 ↔ jn1, jn2': ['recover', 6] },
+    [during(-9, 4000, cut('zkfc2', 'nn2')), SLOW_PROMOTION, the.promoting(7000)],
+  ],
+  [
+    'a start that waits for the journal',
+    {
+      'nn1 killed': ['elect', 9],
+      'zkfc2 paused': ['elect', 9],
+      'jn2 paused': ['elect', 4],
+      'jn3 paused': ['elect', 4],
+    },
+    [RESTARTED, event(5000, 'lab', 'RoleLaunched', { target: 'nn1' })],
+  ],
+  [
+    'a start after the repair of the journal',
+    { 'nn1 killed': ['elect', 9], 'zkfc2 paused': ['elect', 9] },
+    [RESTARTED, event(-5000, 'lab', 'RoleLaunched', { target: 'nn1' })],
+    event(9050, 'lab', 'RoleLaunched', { target: 'nn1' }),
+  ],
+  [
+    'a standby that is unfit when the lock becomes free',
+    { 'm1 killed': ['expire', 90], 'link cut: zkfc2 ↔ nn2': ['serve', 25] },
+    [BACK_IN_SAFE_MODE, during(-9, 64_000, cut('zkfc2', 'nn2'))],
+  ],
+  [
+    'a standby that has recovered long before the lock becomes free',
+    { 'm1 killed': ['expire', 90] },
+    [BACK_IN_SAFE_MODE, during(-9, 20_000, cut('zkfc2', 'nn2'))],
   ],
   ['faults beside the path', {}, killed(-900, 'jn3'), paused(-900, 'zk1'), killed(-900, 'dn2'), the.FAILED_OVER],
   [

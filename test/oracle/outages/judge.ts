@@ -74,6 +74,19 @@ async function isRedundant(run, fault, gap, runWithout) {
   return false;
 }
 
+/** A fault whose repair would have ended the outage was awaited, even if another would have taken its place. */
+const earlyRepairOf = ({ startMs }, { index, atMs }, { fromMs, toMs }) => ({
+  index,
+  untilMs: Math.round((Math.max(fromMs, atMs) + toMs) / 2 - startMs),
+});
+
+/** A fault that was repaired earlier can have left the role with a NameNode that has trouble of its own. */
+async function hasOnlyMovedActive(run, fault, gap, runWithout) {
+  const activeIn = ({ acks }) => acks.findLast(({ atMs }) => atMs <= gap.fromMs)?.by;
+  const isRepaired = run.startMs + run.drawn.faults[fault.index].untilMs < gap.fromMs;
+  return isRepaired && activeIn(run) !== activeIn(await runWithout([fault.index]));
+}
+
 /**
  * Which ZKFC wins a free lock, and which server a ZKFC talks to, depends on random numbers that any fault shifts. So a
  * verdict is due to chance if the run without the fault contradicts it with other random numbers. If the run with all
@@ -106,7 +119,10 @@ function joinedGapsOf(run, listed) {
   return joined;
 }
 
-/** `listed` also has `causes`. `runWithout(indexes, variant)` repeats the run. `onChance` receives what is excused. */
+/**
+ * `listed` also has `causes`. `runWithout(indexes, variant, repair)` repeats the run. `onChance` receives what is
+ * excused.
+ */
 export async function* complaintsAboutFaults(run, listed, runWithout, onChance = () => {}) {
   for (const gap of joinedGapsOf(run, listed)) {
     const own = listed.filter((each) => overlapMs(each, gap) > 0);
@@ -120,9 +136,13 @@ export async function* complaintsAboutFaults(run, listed, runWithout, onChance =
         yield `${textOf(run, gap)}: "${text}" is named, and is no injected fault`;
     for (const fault of run.injected) {
       const withoutMs = downMsIn(await runWithout([fault.index]), gap);
-      const isNamed = fault.names.some((name) => named.includes(name));
+      // The name of its host can be that of another fault.
+      const isOwn = (name) => name === fault.names[0] || run.injected.every(({ names }) => names[0] !== name);
+      const isNamed = fault.names.some((name) => named.includes(name) && isOwn(name));
       const isWrong = isNamed ? isUnchanged : isShorter;
-      if (!isWrong(withoutMs) || (isNamed && (await isRedundant(run, fault, gap, runWithout)))) continue;
+      if (!isWrong(withoutMs)) continue;
+      if (await (isNamed ? isRedundant : hasOnlyMovedActive)(run, fault, gap, runWithout)) continue;
+      if (isNamed && isShorter(downMsIn(await runWithout([], 0, earlyRepairOf(run, fault, gap)), gap))) continue;
       const wrong = isNamed ? 'is named, and changes nothing' : `cost ${Math.round(lengthMs - withoutMs)} ms, unnamed`;
       const complaint = `${textOf(run, gap)}: "${fault.names[0]}" ${wrong}`;
       if (await isChance(run, fault, gap, runWithout, isWrong)) onChance(complaint);

@@ -10,11 +10,15 @@ import { historiesOf, runOutages } from './run.js';
 
 /**
  * Hidden faults, origins of aborts, effects after a repair, slow rolls, a blocked ZKFC, a powerless host, a race,
- * the kill of a paused process, and a promotion that meets two faults in turn.
+ * the kill of a paused process, a promotion that meets two faults in turn, a start that waits for the journal, and
+ * faults that are over when the next step begins.
  */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
-  : [31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679, 10207];
+  : [
+      31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679, 10207, 455006, 455132, 455170,
+      455183, 455189, 455273,
+    ];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
 const listedOf = ({ services }, { endMs }) =>
@@ -26,7 +30,8 @@ const listedOf = ({ services }, { endMs }) =>
 
 async function trialOf(seed, drawn) {
   const runs = trialsOf((key) => runOutages(seed, { drawn, ...JSON.parse(key) }));
-  const runWithout = (without, variant = 0) => runs.of(JSON.stringify({ without: without.toSorted(), variant }));
+  const runWithout = (without, variant = 0, repair = undefined) =>
+    runs.of(JSON.stringify({ without: without.toSorted(), variant, repair }));
   const run = await runWithout([]);
   return { run, runWithout, listed: listedOf([...historiesOf(run)].at(-1), run) };
 }
@@ -46,9 +51,9 @@ test.for(seeds)('the events give every outage, with the faults that prolonged it
 
 /**
  * An isolated leader, an outage between two writes, one in which the old active acknowledged a write, and a ZKFC that
- * joins again while its old session has the lock.
+ * joins again while its old session has the lock, and two outages between two writes.
  */
-const panelSeeds = [...seedsOf(1, 4), ...(process.env.ORACLE_SEEDS ? [] : [340004, 340028, 340034, 571766])];
+const panelSeeds = [...seedsOf(1, 4), ...(process.env.ORACLE_SEEDS ? [] : [340004, 340028, 340034, 571766, 455253])];
 
 test.for(panelSeeds)('the dashboard lists the same, and its panel is consistent: seed %i', async (seed) => {
   const { listener, watch, panels, screen } = panelWatcher();
@@ -56,9 +61,15 @@ test.for(panelSeeds)('the dashboard lists the same, and its panel is consistent:
   expect(panels.flatMap(contradictionsIn)).toEqual([]);
   expect([...complaintsAboutList(run, listedOf(screen.history, run))]).toEqual([]);
   // The dashboard's writer can wait longer, because it finds the new active by trial.
-  for (const { outage } of outagesOf(screen.history.services, run.endMs)) {
+  const outages = outagesOf(screen.history.services, run.endMs).map(({ outage }) => outage);
+  for (const outage of outages) {
     if (outage.to === undefined || !(screen.acks.at(-1) > outage.endedMs)) continue;
     const next = screen.acks.findIndex((atMs) => atMs >= outage.endedMs);
+    // The measurement belongs to the last outage before the write.
+    if (outages.some(({ beganMs }) => beganMs > outage.endedMs && beganMs < screen.acks[next])) {
+      expect(outage.measured).toBeUndefined();
+      continue;
+    }
     // If the outage ends in its pause between two writes, it has measured nothing. Times are rounded to 1 ms.
     const sentAfterMs = screen.acks[next - 1] + WRITER_PAUSE_MS - outage.endedMs;
     const allowed = [...(sentAfterMs <= 1 ? [screen.acks[next]] : []), ...(sentAfterMs >= -1 ? [undefined] : [])];

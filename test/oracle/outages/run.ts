@@ -88,9 +88,13 @@ const fencesIn = (entries) =>
 
 /**
  * `without` lists the indexes of faults to leave out. Each `variant` has the same faults and other random numbers.
- * `listener` receives everything from the cluster's start, such as the logs, and `watch` is called with the arena.
+ * `repair` ends the fault at `index` no later than `untilMs`. `listener` receives everything from the cluster's start,
+ * such as the logs, and `watch` is called with the arena.
  */
-export function runOutages(seed, { without = [], variant = 0, listener = {}, watch, drawn = drawCase(seed) } = {}) {
+export function runOutages(
+  seed,
+  { without = [], variant = 0, repair: early, listener = {}, watch, drawn = drawCase(seed) } = {},
+) {
   const [entries, acks, injected] = [[], [], []];
   const collector = {
     ...listener,
@@ -113,8 +117,9 @@ export function runOutages(seed, { without = [], variant = 0, listener = {}, wat
       await pass(fault.atMs);
       const { names, repair } = inject(arena, entries, fault);
       injected.push({ index, names, atMs: nowMs() });
-      if (fault.untilMs === undefined) return;
-      await pass(fault.untilMs - fault.atMs);
+      const untilMs = Math.min(fault.untilMs ?? Infinity, early?.index === index ? early.untilMs : Infinity);
+      if (untilMs === Infinity) return;
+      await pass(untilMs - fault.atMs);
       await repair().catch(() => {});
     };
     for (const [index, fault] of drawn.faults.entries()) if (!without.includes(index)) void play(fault, index);
