@@ -42,6 +42,10 @@ function byFaults(
 
 function restartOf(cluster: Cluster, role: RoleState): Repair {
   const { id, host, state } = role;
+  const storage = storageProblemOf(cluster, role);
+  // The repair of its host or of its links would start it too, and fail.
+  if (storage === undefined && (role.exit?.condition === 'edits-gap' || role.stored?.missingTxid !== undefined))
+    return { ...decision(`${id} cannot start until the missing edits are restored`), condition: 'edits-gap' };
   const lost = state === 'dead' || role.powerless ? lostHost(cluster, host) : undefined;
   if (lost !== undefined) return repair(lost);
   const down = processCause('down', id);
@@ -50,10 +54,7 @@ function restartOf(cluster: Cluster, role: RoleState): Repair {
     const step = state === 'dead' ? act(`End the faults and start ${id}.`, 'heal') : healingOf(causes);
     return { ...step, isSpecial: true, causes: [...causes, ...(role.exit ? [] : [down])] };
   }
-  const storage = storageProblemOf(cluster, role);
   if (storage !== undefined) return { ...storage.remedy, condition: undefined };
-  if (role.exit?.condition === 'edits-gap' || role.stored?.missingTxid !== undefined)
-    return { ...decision(`${id} cannot start until the missing edits are restored`), condition: 'edits-gap' };
   // Without a breadcrumb, another ZKFC would promote its NameNode without fencing the active.
   const first = cluster.active && cluster.service.breadcrumb === undefined ? cluster.zkfcOf(cluster.active) : undefined;
   if (role.kind === 'zkfc' && first !== undefined && first !== role && isDown(first))

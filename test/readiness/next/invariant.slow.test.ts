@@ -10,7 +10,7 @@ import { trial } from './trial.js';
 /** Seeds that once failed, each for another reason. */
 const REGRESSIONS = [
   3, 50, 67, 81, 87, 108, 156, 163, 329, 350, 371, 431, 476, 617, 665, 757, 887, 287919, 638297, 641875, 669317, 910223,
-  930029, 930176,
+  930029, 930176, 955268,
 ];
 
 const seeds = [...new Set([...seedsOf(1, isExtended ? 200 : 18), ...REGRESSIONS])];

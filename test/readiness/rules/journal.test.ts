@@ -361,6 +361,16 @@ testVerdicts([
     blocking('no-standby', 'nn2', undefined, { ...DECISION, why: /transaction 11/ }),
   ],
   [
+    `not ready: no standby (${MISSING})`,
+    [dead('nn2', { powerless: true }), stored('nn2', { missingTxid: '11' })],
+    blocking('no-standby', 'nn2', undefined, DECISION),
+  ],
+  [
+    `not ready: no standby (${MISSING})`,
+    [dead('nn2'), fault(cut('nn2')), stored('nn2', { missingTxid: '11' })],
+    blocking('no-standby', 'nn2', undefined, DECISION),
+  ],
+  [
     `not ready: no NameNode is active (nn1 is down); ${MISSING}`,
     [VACANT, stored('nn2', { missingTxid: '21' })],
     noActive('start nn1'),
