@@ -4,6 +4,7 @@ hdfs() {
   case $1 in
     --daemon) control_daemon "${@:2}" ;;
     getconf) ask_hadoop "${@:2}" ;;
+    zkfc) format_election "$@" || note_failure ;;
     *) run_hdfs "$@" || note_failure ;;
   esac
 }
@@ -11,6 +12,19 @@ hdfs() {
 # The output of every command begins with the NOISE lines that hadoop-env.sh prints.
 run_hdfs() {
   if ((NOISE == 0)); then command hdfs "$@"; else (set -o pipefail && command hdfs "$@" | tail -n "+$((NOISE + 1))"); fi
+}
+
+FORMAT_SECONDS=30
+
+# Hadoop 3.3.6 can deadlock after it has deleted the old znode (ZOOKEEPER-4504). A second run only creates the new one.
+format_election() {
+  [[ $* == *' -force' ]] || { run_hdfs "$@"; return $?; }
+  (exec hdfs "$@") &
+  local tool=$! since=$SECONDS
+  while kill -0 "$tool" 2> /dev/null && ((SECONDS - since < FORMAT_SECONDS)); do sleep 0.1; done
+  kill "$tool" 2> /dev/null || { wait "$tool"; return $?; }
+  wait "$tool"
+  run_hdfs "$@"
 }
 
 # Sets NOISE and SITE_DIR, without a JVM. With HADOOP_USER_CLASSPATH_FIRST, the configuration is not the first entry.

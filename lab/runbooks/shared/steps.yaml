@@ -226,7 +226,9 @@ stop-zkfcs-if-automatic:
     run: {stop: zkfc}
 
 format-election:
-  do: Create an empty election znode. This removes the lock and the record of the last active NameNode.
+  do: >-
+    Create an empty election znode. This removes the lock and the record of the last active NameNode. If the tool hangs
+    after "Recursively deleting", interrupt it and run it again.
   on: active
   run:
     - stopped: zkfc
