@@ -155,20 +155,29 @@ function* checkCause(run, failover, stated, spans, isOfFirstStep) {
   if (isDecoy || !(hit.some(isRelevant) || isRequest)) yield `cause: "${stated}" did not affect ${from}`;
 }
 
+/** A write whose reply was lost is durable, so the next active acknowledges its retry without a new edit. */
+function acknowledgedOf({ edits, served, faults }) {
+  if (!JSON.stringify(faults).includes('lost-reply')) return edits;
+  const isRetry = ({ path, epoch }) =>
+    served.some((each) => each.path === path && each.epoch < epoch) && edits.every((each) => each.path !== path);
+  return [...edits, ...served.filter(isRetry)].sort((a, b) => a.atMs - b.atMs);
+}
+
 function* checkOutage({ truth, result: { client, startedAtMs, explanation } }) {
   const longestGapMs = (facts) => {
     const times = [startedAtMs, ...between(facts, startedAtMs, truth.endMs).map(({ atMs }) => atMs), truth.endMs];
     return Math.max(...times.slice(1).map((atMs, index) => atMs - times[index]));
   };
   const stated = `outage: ${Math.round(client.longestOutageMs)} ms${client.outageOpen ? ', open,' : ''}`;
-  const withoutEditsMs = longestGapMs(truth.edits);
+  const edits = acknowledgedOf(truth);
+  const withoutEditsMs = longestGapMs(edits);
   if (client.longestOutageMs < withoutEditsMs - 2 * WRITE_EVERY_MS)
     yield `${stated} but no edit for ${withoutEditsMs} ms`;
   // Near their call timeout, one of two clients can succeed where the other fails.
   if (isSlow(truth)) return;
   const gapMs = longestGapMs(truth.writes);
   // A NameNode can be active so briefly that only the drill's writers reach it.
-  const ownGapMs = longestGapMs(truth.edits.filter(({ path }) => path.startsWith('/drill/')));
+  const ownGapMs = longestGapMs(edits.filter(({ path }) => path.startsWith('/drill/')));
   if (
     Math.abs(client.longestOutageMs - gapMs) > CLIENT_LAG_MS &&
     !(ownGapMs < gapMs && Math.abs(client.longestOutageMs - ownGapMs) < STEP_MS)
