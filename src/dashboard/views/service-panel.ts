@@ -1,7 +1,7 @@
 /** What the failover panel states about one nameservice: the subject that `subjectOf` has chosen. */
 import { lengthOf } from '../../account/outage.js';
 import { repairMsIn } from '../../account/repairs.js';
-import { frozenActiveOf, setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
+import { setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
 import { timeLeftOf, type Bound, type TimeLeft } from '../../account/time-left.js';
 import { durationText } from '../../base/duration.js';
 import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
@@ -62,7 +62,7 @@ export function servicePanel(
   width: number,
 ): ServicePanel {
   if (subject.kind === 'finished') return finishedPanel(scene, name, service, subject, width);
-  if (subject.kind === 'outage') return outagePanel(scene, subject, width);
+  if (subject.kind === 'outage') return outagePanel(scene, service, subject, width);
   const { account } = service;
   const { history, nowMs } = scene;
   const { findings } = subject;
@@ -135,7 +135,7 @@ export function servicePanel(
   };
 }
 
-/** Of the present, it has only what the failover has left behind. */
+/** Of the present, it has only what the failover has left behind, and a frozen NameNode that blocks clients. */
 function finishedPanel(
   scene: Scene,
   name: string,
@@ -158,7 +158,7 @@ function finishedPanel(
       ...holdupItems(holdups, width, repairMs < 1 ? undefined : operatorText(account, repairMs)),
       ...phaseItems(scene, finishedStages(account, last, finishedTimes(scene, last)), width),
       ...(holdups.length === 0 ? operatorItems(account, repairMs, width) : []),
-      ...(frozenActiveOf(account) === last.from ? clientItems(service, width) : []),
+      ...clientItems(service, width),
       ...nameNodeRemarks(scene, old, undefined, width),
       ...nextStepItems(scene, groupFindings(findings)[0], width),
     ],
@@ -177,7 +177,7 @@ function holdupItems(sentences: readonly string[], width: number, rest?: string)
 }
 
 /** An outage that has ended without a failover. */
-function outagePanel(scene: Scene, { outage }: Extract<Subject, { kind: 'outage' }>, width: number): ServicePanel {
+function outagePanel(scene: Scene, service: Service, { outage }: Extract<Subject, { kind: 'outage' }>, width: number): ServicePanel {
   const { from, cause, endedMs = scene.nowMs } = outage;
   const basis = basisOf(outage, isPolled(scene));
   const length = durationText(lengthOf(outage, scene.nowMs), basis === 'polls' ? 0 : undefined);
@@ -189,6 +189,7 @@ function outagePanel(scene: Scene, { outage }: Extract<Subject, { kind: 'outage'
     items: [
       textItem('cause', [span(`${from} stayed active. The duration was ${BASIS_TEXTS[basis]}.`)], width),
       ...holdupItems(furtherSentences(outage, cause.text), width),
+      ...clientItems(service, width),
     ],
   };
 }

@@ -73,8 +73,11 @@ function compare(source) {
   return [takeover?.state, wait?.kind, ...(takeover?.causes ?? []).map(({ kind }) => kind)];
 }
 
-/** The NameNode that is being promoted is paused, or killed. A call is slow while a past outage is shown. */
-const REGRESSIONS = [957_933, 102_597, 447_249];
+/**
+ * The NameNode that is being promoted is paused, or killed. A call is slow, or a former active is frozen, while a past
+ * outage is shown.
+ */
+const REGRESSIONS = [957_933, 102_597, 447_249, 363_289];
 const seeds = [...new Set([...seedsOf(1, THREATS.length), ...REGRESSIONS])];
 
 const trials = trialsOf(async (seed) => {
