@@ -105,6 +105,13 @@ const foundItDown = (zkfc: readonly Observation[], at: number): boolean =>
 const wasLastActive = ({ daemon, at }: Observation): boolean =>
   firstFrom(daemon.observations, at, named('own-breadcrumb', 'should-fence', 'activating'))?.name === 'own-breadcrumb';
 
+/** Whether the ZKFC's request failed without a timeout, and the NameNode's next record is that of a new process. */
+function showsDeathAfter({ daemon, at }: Observation, failure: Observation): boolean {
+  if (failure.name !== 'activation-failed' || failure.daemon.member !== daemon.member) return false;
+  const next = firstFrom(daemon.observations, Math.max(at, failure.at) + 1);
+  return failure.values.ms === undefined && next !== undefined && named('started', 'image-loaded')(next);
+}
+
 class Splitter {
   readonly episodes: Episode[] = [];
   #open: Episode | undefined;
@@ -133,7 +140,7 @@ class Splitter {
     if (seen.name === 'roll-received' && this.#closed === undefined) this.#active = member;
 
     this.#followRejoin(seen);
-    if (this.#completesPromotion(seen) || this.#reopens(seen)) return;
+    if (this.#reopens(seen) || this.#completesPromotion(seen)) return;
     if (this.#isAftermath(seen)) {
       this.#closed?.aftermath.push(seen);
       if (seen.pattern.enters === 'starting' || seen.name === 'standby-started') this.#settled.add(seen.daemon);
@@ -190,11 +197,12 @@ class Splitter {
     return true;
   }
 
-  /** A NameNode can still abort its promotion after it has taken over the edit log. */
+  /** A NameNode can still abort or die during its promotion after it has taken over the edit log. */
   #reopens(seen: Observation): boolean {
     const closed = this.#closed;
-    if (closed?.promotion?.name !== 'writing' || closed.promotion.daemon !== seen.daemon) return false;
-    if (!named('transition-aborted', 'txid-taken')(seen) || seen.at - closed.promotion.at > MINUTE_MS) return false;
+    if (closed?.promotion?.name !== 'writing' || seen.at - closed.promotion.at > MINUTE_MS) return false;
+    const isAbort = closed.promotion.daemon === seen.daemon && named('transition-aborted', 'txid-taken')(seen);
+    if (!isAbort && !showsDeathAfter(closed.promotion, seen)) return false;
     seen.standing = 'promoting';
     closed.alarms.push(seen);
     this.#open = closed;
