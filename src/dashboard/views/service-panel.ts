@@ -177,7 +177,12 @@ function holdupItems(sentences: readonly string[], width: number, rest?: string)
 }
 
 /** An outage that has ended without a failover. */
-function outagePanel(scene: Scene, service: Service, { outage }: Extract<Subject, { kind: 'outage' }>, width: number): ServicePanel {
+function outagePanel(
+  scene: Scene,
+  service: Service,
+  { outage }: Extract<Subject, { kind: 'outage' }>,
+  width: number,
+): ServicePanel {
   const { from, cause, endedMs = scene.nowMs } = outage;
   const basis = basisOf(outage, isPolled(scene));
   const length = durationText(lengthOf(outage, scene.nowMs), basis === 'polls' ? 0 : undefined);

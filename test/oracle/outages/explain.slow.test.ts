@@ -9,7 +9,10 @@ import { judgeExplain, recordRun } from './explain.js';
 /** Each of these once showed a wrong phase or start, or no incident. */
 const REGRESSIONS = process.env.ORACLE_SEEDS
   ? []
-  : [16, 33, 84, 91, 106, 297, 347, 478, 25_852, 110_941, 117_934, 359_786, 700_158, 752_625, 835_151, 900_092, 900_185];
+  : [
+      16, 33, 84, 91, 106, 297, 347, 478, 25_852, 110_941, 117_934, 359_786, 700_158, 752_625, 835_151, 900_092,
+      900_185,
+    ];
 const SAMPLE = seedsOf(1, 10);
 const trials = trialsOf(async (seed) => judgeExplain(await recordRun(seed)));
 
