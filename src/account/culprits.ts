@@ -119,7 +119,7 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
   const { safeModeMs = NOW, isKeptSafe } = factsOf(account, nameNode.id);
   if (isKeptSafe) return [];
   const { beganMs = NOW, from, cause, phases } = account.last ?? {};
-  // One that had recovered before the lock became free has lost a fair race.
+  // Another NameNode's fault does not count if that NameNode had recovered before the lock became free.
   const freeMs = phases?.find(({ phase }) => phase === 'elect')?.beganMs ?? beganMs;
   const unfitMs = Math.max(beganMs, freeMs - AFTERMATH_MS);
   const isCounting = account.timers.some(({ role, timer }) => role === nameNode.id && timer === 'safe-mode');

@@ -157,7 +157,7 @@ function* checkCause(run, failover, stated, spans, isOfFirstStep) {
 
 /** A write whose reply was lost is durable, so the next active acknowledges its retry without a new edit. */
 function acknowledgedOf({ edits, served, faults }) {
-  if (!JSON.stringify(faults).includes('lost-reply')) return edits;
+  if (!faults.some(({ fault }) => fault.state === 'lost-reply')) return edits;
   const isRetry = ({ path, epoch }) =>
     served.some((each) => each.path === path && each.epoch < epoch) && edits.every((each) => each.path !== path);
   return [...edits, ...served.filter(isRetry)].sort((a, b) => a.atMs - b.atMs);

@@ -50,7 +50,7 @@ test.for(seeds)('the events give every outage, with the faults that prolonged it
 });
 
 /**
- * An isolated leader, an outage between two writes, one in which the old active acknowledged a write, and a ZKFC that
+ * An isolated leader, an outage between two writes, one in which the old active acknowledged a write, a ZKFC that
  * joins again while its old session has the lock, and two outages between two writes.
  */
 const panelSeeds = [...seedsOf(1, 4), ...(process.env.ORACLE_SEEDS ? [] : [340004, 340028, 340034, 571766, 455253])];
