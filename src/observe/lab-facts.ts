@@ -95,6 +95,7 @@ export function hasTrouble(state: ClusterState): boolean {
     pools.size > 1 + (state.others?.length ?? 0) ||
     // A JournalNode that was formatted under a running writer has promised no epoch.
     roles.some((it) => it.promisedEpoch === '0') ||
-    roles.some((it) => isDown(it) || it.formatted === false || it.inSync === false || isUnregistered(it, state))
+    // A role that does not answer cannot report what it has stored.
+    roles.some((it) => !it.answers || it.formatted === false || it.inSync === false || isUnregistered(it, state))
   );
 }

@@ -54,10 +54,10 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
   const reached = problemsFor(cluster, active);
   const stale = nodes.map((node, index) => (isUsable(reached[index]) ? syncProblem(cluster, node) : undefined));
   const all = nodes.map((_, index) => worstOf(reached[index], stale[index]));
-  if (limitingOf(all, majorityOf(nodes))?.level === 'failed') {
-    const repair = worstOf(...reached);
+  const deciding = limitingOf(all, majorityOf(nodes));
+  if (deciding?.level === 'failed') {
     const outOfSync = 'journal-quorum-lost/out-of-sync';
-    const isStale = stale.some(Boolean) || repair === undefined;
+    const isStale = stale.some(Boolean);
     const handOver = act(
       `Restart ${active.id}. Its successor opens a segment that every JournalNode takes.`,
       `restart ${active.id}`,
@@ -65,12 +65,13 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
     const forStale = cluster.isWatched ? advise(outOfSync) : handOver;
     const concerns = concernOf('active-rejects-writes', all, {
       title: `${active.id} cannot commit edits`,
-      condition: isStale ? outOfSync : quorumCondition(repair),
+      condition: isStale ? outOfSync : quorumCondition(deciding),
+      ...(!isStale && { deciding }),
       names: { namenode: active.id },
       level: 'degraded',
       blocksWrites: true,
     });
-    const repaired = concerns.map((each) => ({ ...each, remedy: isStale ? forStale : repair.remedy }));
+    const repaired = concerns.map((each) => (isStale ? { ...each, remedy: forStale } : each));
     return [...silence, ...repaired, contents];
   }
   const margin = { detail: marginText(cluster, { voters: nodes }, all) };
@@ -232,11 +233,17 @@ function lagProblem(active: RoleState, node: RoleState): Problem | undefined {
 
 function syncProblem(cluster: Cluster, node: RoleState): Problem | undefined {
   if (node.inSync !== false) return undefined;
+  const { id, txid, openSegment, grantedEpoch } = cluster.active ?? {};
+  // A promotion that only this JournalNode saw has left its promise behind. No roll changes the writer's epoch.
+  if (grantedEpoch !== undefined && BigInt(node.promisedEpoch ?? 0) > BigInt(grantedEpoch)) {
+    const evidence = `${id} has epoch ${grantedEpoch}, and ${node.id} has promised ${node.promisedEpoch}.`;
+    const remedy = act(`Restart ${id}. Its successor takes a newer epoch.`, `restart ${id}`);
+    return problemOf(node, 'failed', '{} {is|are} out of sync until the next failover', evidence, remedy);
+  }
   const evidence =
     node.batchesWritten === 0
       ? `${node.id} has written no edits since it started.`
       : `The active's NameJournalStatus lists ${node.id} as out of sync.`;
-  const { id, txid, openSegment } = cluster.active ?? {};
   // It lacks an edit, yet no call has failed. So one is pending on a lost connection, and a roll would queue behind it.
   const isPending =
     openSegment?.outOfSync.length === 0 && node.txid !== undefined && BigInt(node.txid) < BigInt(txid ?? 0);

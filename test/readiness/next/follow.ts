@@ -38,7 +38,7 @@ export async function followNext({ halab, pass }, { mayFail = false, acceptsCure
       const { exitCode, stdout, stderr } = await halab(step.command);
       const [, failed] = /(\S+) exited during startup/.exec(stdout + stderr) ?? [];
       const isAnnounced = announcedFailuresIn(step.text).includes(failed);
-      const isTolerated = isAnnounced || (mayFail && /^(start|heal)/.test(step.command));
+      const isTolerated = isAnnounced || (mayFail && /^((re)?start|heal)/.test(step.command));
       if (exitCode !== 0 && !isTolerated) return { ...end('a command fails'), error: stdout + stderr };
       await pass(typingMs);
       now = await check();
