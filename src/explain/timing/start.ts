@@ -1,6 +1,6 @@
 /** When the fault occurred. Few faults are logged as they happen, so most are dated from a timer that they started. */
 import { beganAt, byTime, firstFrom, isTimed, lastBefore, lengthMs, named, type Observation } from '../observation.js';
-import { restartedSilently, sessionDropped } from '../rules/conditions.js';
+import { oldDaemon, restartedSilently, sessionDropped } from '../rules/conditions.js';
 import { leaderLost, restartOfTimeout } from '../rules/leader.js';
 import type { Scene } from '../scene.js';
 
@@ -15,6 +15,8 @@ const CHECK_INTERVAL_MS = 1000;
 const TICK_MS = 2000;
 const FIRST_SYMPTOM = 'Times count from the first logged symptom. The fault itself occurred earlier.';
 const FIRST_EDIT = 'Times count from the first edit that had to wait. The fault itself occurred earlier.';
+const LEADER_FAILED =
+  'The ZooKeeper leader was failing when it expired the session. The fault may have occurred earlier.';
 
 const isJournalWait = named('quorum-timeout', 'journal-waiting');
 
@@ -56,7 +58,10 @@ function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTime
     const at = Math.min(...waits.map(beganAt));
     // Unlike a health check, an edit can come at any time after the fault.
     const isEdit = waits.every((seen) => beganAt(seen) > at + CHECK_INTERVAL_MS || isJournalWait(seen));
-    return isEdit ? { at, uncertaintyMs: null, note: FIRST_EDIT } : { at, uncertaintyMs: CHECK_INTERVAL_MS };
+    if (isEdit) return { at, uncertaintyMs: null, note: FIRST_EDIT };
+    return mayHaveWokenAt(scene, at)
+      ? { at, uncertaintyMs: null, note: FIRST_SYMPTOM }
+      : { at, uncertaintyMs: CHECK_INTERVAL_MS };
   }
 
   const isSilent = symptom === attempt || named('session-expired', 'session-rejected')(symptom);
@@ -76,6 +81,12 @@ function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTime
   };
 }
 
+/** A frozen ZKFC checks nothing. When it wakes up, it reports how long it has received nothing from ZooKeeper. */
+const mayHaveWokenAt = (scene: Scene, atMs: number): boolean =>
+  oldDaemon(scene, 'zkfc')?.observations.some(
+    ({ name, at }) => name === 'session-silent' && Math.abs(at - atMs) <= CHECK_INTERVAL_MS,
+  ) === true;
+
 /** A frozen server expires a session only when it wakes up. Another ZKFC then returns from a long disconnection. */
 function outageUntil({ daemons, from }: Scene, expiryMs: number, timeoutMs: number): Observation | undefined {
   return daemons
@@ -88,6 +99,10 @@ function outageUntil({ daemons, from }: Scene, expiryMs: number, timeoutMs: numb
     });
 }
 
+/** A leader that steps down at once has been frozen or without its followers, so its expiry can be late or early. */
+const wasLosingLead = ({ daemon, at }: Observation): boolean =>
+  (firstFrom(daemon.observations, at, named('zk-looking'))?.at ?? Infinity) <= at + TICK_MS;
+
 /** `silence` is the ZKFC's own record of how long it has received nothing from ZooKeeper. */
 function startOfSilence(scene: Scene, silence: Observation | undefined, timeoutMs: number): Start {
   const expiryMs = (scene.expiry ?? scene.symptom).at;
@@ -99,6 +114,8 @@ function startOfSilence(scene: Scene, silence: Observation | undefined, timeoutM
   }
   const outage = silence === undefined ? outageUntil(scene, expiryMs, timeoutMs) : undefined;
   if (outage !== undefined) return { at: outage.at, uncertaintyMs: null, note: FIRST_SYMPTOM };
+  if (silence === undefined && scene.expiry !== undefined && wasLosingLead(scene.expiry))
+    return { at: Math.round(expiryMs - (timeoutMs * 2) / 3), uncertaintyMs: null, note: LEADER_FAILED };
   // The last heartbeat is up to a third of the timeout before the fault, and the expiry up to a tick late.
   // A follower that is lost too can also have withheld the heartbeats of half a tick from its leader.
   const tickMs = silence === undefined ? Math.min(TICK_MS, timeoutMs / 2) : 0;

@@ -48,8 +48,8 @@ const isReturn = ({ name, daemon, at }: Observation): boolean =>
     lastBefore(daemon.observations, at, named('connected', 'disconnected', 'session-closed'))?.name !== 'disconnected');
 
 /**
- * Leaving the election ends the detection only if the ZKFC can reach ZooKeeper. If its session expired all the same,
- * then it was cut off or had lost only its server. A missing leader explains the expiry too, unless other records
+ * Leaving the election ends the detection only if the ZKFC can reach ZooKeeper. If the lock was released late all the
+ * same, then it was cut off or had lost only its server. A missing leader explains the delay too, unless other records
  * show that the host was cut off.
  */
 const mayBeCutOff = (scene: Scene, detect: EndedPhase | undefined): boolean =>
@@ -57,6 +57,9 @@ const mayBeCutOff = (scene: Scene, detect: EndedPhase | undefined): boolean =>
   detect.endedMs > detect.beganMs &&
   (detect.endedMs > (leaderLost(scene)?.find(isLeading)?.at ?? -Infinity) ||
     either(heardNoOtherHost, hostUnreachable)(scene) !== undefined);
+
+const isReleaseLate = (phases: readonly EndedPhase[]): boolean =>
+  phases.some(({ phase, beganMs, endedMs }) => phase === 'expire' && endedMs - beganMs > COMMIT_MS);
 
 /** The ZKFC that left the election was not that of the last active NameNode, or its elector was still blocked. */
 function isLeavingInDoubt({ all, from, episode }: Scene, ends: Ends): boolean {
@@ -85,7 +88,7 @@ export function unknownPhasesOf(
   const isOpen = (phase: Phase): boolean => {
     if (phase === 'expire' && ends.has(phase)) return ends.has('elect') && !isReleaseShown(scene, ends);
     if (phase === 'detect' && ends.has(phase))
-      return (hasExpired && mayBeCutOff(scene, phases[0])) || isLeavingInDoubt(scene, ends);
+      return ((hasExpired || isReleaseLate(phases)) && mayBeCutOff(scene, phases[0])) || isLeavingInDoubt(scene, ends);
     if (ends.has(phase) || (isDirect && phase !== 'recover')) return false;
     if (phase === 'detect')
       return scene.hadActive && (oldDaemon(scene, 'zkfc') === undefined ? !hasExpired : quitDuringOutage(scene));

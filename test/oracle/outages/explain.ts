@@ -48,11 +48,17 @@ export async function recordRun(seed, options) {
 /** When the panel saw the old active return, and counted anew, although it failed again before any write. */
 function vainReturnsOf(run) {
   const { services } = [...historiesOf(run)].at(-1);
-  return outagesOf(services, run.endMs)
+  const endsMs = outagesOf(services, run.endMs)
     .map(({ outage }) => outage)
     .filter(({ takeovers }) => takeovers.length === 0)
-    .map(({ endedMs }) => endedMs)
-    .filter((atMs) => gapsOf(run).some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs));
+    .map(({ endedMs }) => endedMs);
+  // The outage goes on if the NameNode resumes without a journal.
+  const resumptionsMs = run.entries.flatMap(({ event, wallMs }) =>
+    event?.type === 'RoleResumed' && event.target.startsWith('nn') ? wallMs : [],
+  );
+  return [...endsMs, ...resumptionsMs].filter((atMs) =>
+    gapsOf(run).some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs),
+  );
 }
 
 /** When each phase ended. One that did not occur ended with the one before it. */
