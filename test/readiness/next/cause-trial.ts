@@ -78,7 +78,7 @@ async function survivesWrite(cluster, active) {
   return (await observe(cluster)).active === active;
 }
 
-/** Roles that a fault has made abort are started in every experiment, unless they are named as causes themselves. */
+/** Roles that abort or are fenced are started in every experiment, unless they are named as causes themselves. */
 function experiment({ seed, finding, named, isFenceHidden, epoch, exited }, repaired, { limitMs, mustLast }) {
   const left = named.filter((cause) => !repaired.includes(cause)).map(({ target }) => target);
   const work = async (cluster, { active, roles }) => {
@@ -86,8 +86,11 @@ function experiment({ seed, finding, named, isFenceHidden, epoch, exited }, repa
     const hasFailed = roles.some(({ kind, id, exit }) => kind === 'namenode' && exit && !exited.includes(id));
     if (finding.id === 'no-active' && writerEpochOf(roles) > epoch && !hasFailed) return undefined;
     await repair(cluster, repaired);
+    const running = roles.filter(({ state }) => state === 'running').map(({ id }) => id);
     const meanwhile = async ({ roles }) => {
-      const aborted = roles.filter(({ id, host, exit }) => exit && !left.includes(id) && !left.includes(host));
+      const aborted = roles
+        .filter(({ id, state, exit }) => exit || (state === 'dead' && running.includes(id)))
+        .filter(({ id, host }) => !left.includes(id) && !left.includes(host));
       if (repaired.length > 0)
         await revive(
           cluster,
