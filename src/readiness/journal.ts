@@ -75,11 +75,16 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
     return [...silence, ...repaired, contents];
   }
   const margin = { detail: marginText(cluster, { voters: nodes }, all) };
+  // recoveryConcerns leaves a JournalNode with a problem of its own to this finding.
+  const standbys = cluster.ofKind('namenode').filter(({ answers, haState }) => answers && haState === 'STANDBY');
+  const impaired = nodes.map((node, index) =>
+    worstOf(reached[index], ...standbys.map((it) => own[index] && journalLinkProblem(cluster, it, node))),
+  );
   const unread = nodes.filter(({ formatted, inSync }) => formatted === true && inSync === undefined);
   return [
     ...silence,
     ...(isUsable(limitingOf(reached, majorityOf(nodes))) || isUsable(limit)
-      ? riskOf('journal-degraded', reached, margin)
+      ? riskOf('journal-degraded', impaired, margin)
       : []),
     ...riskOf('journal-out-of-sync', stale, margin),
     ...concernOf(
