@@ -81,7 +81,7 @@ async function survivesWrite(cluster, active) {
 /** Roles that abort or are fenced are started in every experiment, unless they are named as causes themselves. */
 function experiment({ seed, finding, named, isFenceHidden, epoch, exited }, repaired, { limitMs, mustLast }) {
   const left = named.filter((cause) => !repaired.includes(cause)).map(({ target }) => target);
-  const work = async (cluster, { active, roles }) => {
+  const work = async (cluster, { active, roles, hasActiveLock }) => {
     // With a working fence from the start, the promotion may be over already. One that aborted has a new epoch too.
     const hasFailed = roles.some(({ kind, id, exit }) => kind === 'namenode' && exit && !exited.includes(id));
     if (finding.id === 'no-active' && writerEpochOf(roles) > epoch && !hasFailed) return undefined;
@@ -107,7 +107,7 @@ function experiment({ seed, finding, named, isFenceHidden, epoch, exited }, repa
       lacks(finding)(now) &&
       (finding.id === 'no-active'
         ? writerEpochOf(now.roles) > epoch || (isElected(now) && (await survivesWrite(cluster, now.active)))
-        : left.length === 0 || now.active === active);
+        : left.length === 0 || (now.active === active && (now.hasActiveLock || !hasActiveLock)));
     const last = await unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 ? LIMIT_MS : limitMs });
     if (last !== undefined || !mustLast) return last;
     const hasLasted = await unless(cluster, (now) => !lacks(finding)(now), { limitMs });
