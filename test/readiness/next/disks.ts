@@ -55,6 +55,12 @@ export function isServable(arena, { name }) {
   return sharing(journals).length > journals.length / 2 && sharing(nameNodes).length > 0;
 }
 
+/** Whether the file's edit is in two namespaces, as after a client's retry at a NameNode that was formatted again. */
+export function isInTwoNamespaces(arena, { name }) {
+  const disks = [...disksOf(arena, 'journalnode'), ...disksOf(arena, 'namenode')].filter((disk) => disk.has(name));
+  return new Set(disks.map((disk) => disk.field('namespaceID'))).size > 1;
+}
+
 /** `safe`: it is servable, and a DataNode has its block. `gone`: no disk has a trace of it. Otherwise `at stake`. */
 export function fateOf(arena, file) {
   const hasName = [...disksOf(arena, 'journalnode'), ...disksOf(arena, 'namenode')].some((it) => it.has(file.name));

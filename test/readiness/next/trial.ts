@@ -1,5 +1,5 @@
 /** One case of the invariant: break a cluster, follow the advice, and judge the end by the disks and a client. */
-import { fateOf, hasContent, hasJournalGap, hasOnlyCorruptImages, isServable } from './disks.js';
+import { fateOf, hasContent, hasJournalGap, hasOnlyCorruptImages, isInTwoNamespaces, isServable } from './disks.js';
 import { followNext } from './follow.js';
 import { breakCluster } from './mistakes.js';
 
@@ -12,7 +12,8 @@ function stakeOf({ arena, files, failedFiles }) {
   if (files.length > 0 && hasJournalGap(arena)) return 'committed edits';
   if (hasOnlyCorruptImages(arena)) return 'the last image';
   // On disk, a write that failed half-way looks like an acknowledged one.
-  const isInDoubt = (file) => fateOf(arena, file) === 'at stake' && !isServable(arena, file);
+  const isInDoubt = (file) =>
+    isInTwoNamespaces(arena, file) || (fateOf(arena, file) === 'at stake' && !isServable(arena, file));
   return failedFiles.some(isInDoubt) ? 'a write in doubt' : undefined;
 }
 
