@@ -102,12 +102,15 @@ function experiment({ seed, finding, named, isFenceHidden, epoch, exited }, repa
     // Without ZKFCs, it would need an answer from every other NameNode that has not exited.
     const isElected = (now) =>
       left.length === 0 || (cluster.arena.map.automaticFailover ? now.hasActiveLock : !now.roles.some(isSilent));
-    // Without a full repair, a finding can also vanish because its cause has ended the active's term.
+    // Without a full repair, a finding can also vanish because its cause has ended the active's term. The ensemble's
+    // quorum does not depend on that, and its return can start a failover.
+    const isSameTerm = (now) =>
+      finding.id === 'zookeeper-quorum' || (now.active === active && (now.hasActiveLock || !hasActiveLock));
     const isGone = async (now) =>
       lacks(finding)(now) &&
       (finding.id === 'no-active'
         ? writerEpochOf(now.roles) > epoch || (isElected(now) && (await survivesWrite(cluster, now.active)))
-        : left.length === 0 || (now.active === active && (now.hasActiveLock || !hasActiveLock)));
+        : left.length === 0 || isSameTerm(now));
     const last = await unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 ? LIMIT_MS : limitMs });
     if (last !== undefined || !mustLast) return last;
     const hasLasted = await unless(cluster, (now) => !lacks(finding)(now), { limitMs });
