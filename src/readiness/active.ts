@@ -6,7 +6,7 @@ import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition } from './conditions.js';
 import { activeDataNodeConcerns, missingBlockConcerns } from './data-nodes.js';
-import { CLIENTS, dueToDisk, holdProblem, linkProblem } from './infrastructure.js';
+import { CLIENTS, dueToDisk, holdProblem, linkProblem, restartStep } from './infrastructure.js';
 import {
   act,
   advise,
@@ -60,7 +60,7 @@ function supersededProblem(cluster: Cluster, active: RoleState): Problem | undef
   const newer = nodes.filter(({ promisedEpoch = '0' }) => BigInt(promisedEpoch) > BigInt(grantedEpoch));
   if (newer.length < majorityOf(nodes)) return undefined;
   const evidence = `${id} has epoch ${grantedEpoch}, and ${idsOf(newer)} have promised a newer one.`;
-  const remedy = { ...act(`Restart ${id}.`, `restart ${id}`), condition: 'epoch-fenced' as const };
+  const remedy = { ...restartStep(cluster, [active], `Restart ${id}.`), condition: 'epoch-fenced' as const };
   return problemOf(active, 'failed', '{} {has|have} an outdated epoch', `${evidence} Its reads can be stale.`, remedy);
 }
 
@@ -70,8 +70,7 @@ function staleActivesRepair(cluster: Cluster): Repair | undefined {
   if (cluster.isWatched || segments.length < cluster.actives.length) return undefined;
   const stale = cluster.actives.filter((_, index) => segments.some((first) => first > (segments[index] ?? 0n)));
   if (stale.length === 0) return undefined;
-  const command = `restart ${stale.map(({ id }) => id).join(' ')}`;
-  return act(`Restart ${idsOf(stale)}, which the JournalNodes no longer accept as the writer.`, command);
+  return restartStep(cluster, stale, `Restart ${idsOf(stale)}, which the JournalNodes no longer accept as the writer.`);
 }
 
 export function twoActives(cluster: Cluster): readonly Concern[] {

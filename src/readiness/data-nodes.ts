@@ -4,7 +4,7 @@ import { isDown } from '../observe/lab-facts.js';
 import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { CONDITIONS, knownCondition, type ObservableRef } from './conditions.js';
-import { CLIENTS, diskProblem, linkProblem, processProblem } from './infrastructure.js';
+import { CLIENTS, diskProblem, linkProblem, processProblem, restartStep } from './infrastructure.js';
 import {
   act,
   advise,
@@ -239,8 +239,5 @@ function registrationOf(cluster: Cluster, node: RoleState, nameNode: RoleState):
   const isRepaired = node.stored !== undefined && ID_CONDITIONS.includes(condition);
   if (!isRepaired) return advise(condition);
   const refused = cluster.ofKind('datanode').filter(({ refusal }) => refusal?.condition === condition);
-  return act(
-    `Restart ${idsOf(refused)}, because the ids agree again.`,
-    `restart ${refused.map(({ id }) => id).join(' ')}`,
-  );
+  return restartStep(cluster, refused, `Restart ${idsOf(refused)}, because the ids agree again.`);
 }

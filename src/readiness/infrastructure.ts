@@ -11,7 +11,18 @@ import { healingOf, processCause, repair, repairOf, type Repair } from './causes
 import type { Cluster } from './cluster.js';
 import type { ObservableRef } from './conditions.js';
 import { causeBehind, lostHost } from './hosts.js';
-import { act, concernOf, problemOf, readLog, sentences, showing, waitFor, worstOf, type Problem } from './problem.js';
+import {
+  act,
+  concernOf,
+  idsOf,
+  problemOf,
+  readLog,
+  sentences,
+  showing,
+  waitFor,
+  worstOf,
+  type Problem,
+} from './problem.js';
 import { quorumProblem } from './quorum.js';
 import { decision } from './storage-steps.js';
 import { storageProblemOf } from './storage.js';
@@ -101,6 +112,13 @@ export function startObstacle(cluster: Cluster, role: RoleState): Pick<Problem, 
   );
   const deciding = quorumProblem(voting, problems);
   return deciding?.level === 'failed' ? concernOf('journal-quorum', problems, { deciding })[0] : undefined;
+}
+
+/** The restart that `sentence` advises. What would keep one of the roles from starting again is repaired first. */
+export function restartStep(cluster: Cluster, roles: readonly RoleState[], sentence: string): Repair {
+  const [obstacle] = roles.flatMap((role) => startObstacle(cluster, role)?.remedy ?? []);
+  if (obstacle === undefined) return act(sentence, `restart ${roles.map(({ id }) => id).join(' ')}`);
+  return act(obstacle.nextStep.replace(/\.$/, `, so that ${idsOf(roles)} can be restarted.`), obstacle.command);
 }
 
 /** `nn1 aborted: the parent znode does not exist.` */

@@ -3,7 +3,7 @@ import type { RoleState } from '../observe/cluster-state.js';
 import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import type { ObservableRef } from './conditions.js';
-import { diskProblem, linkProblem, nameProblem, processProblem } from './infrastructure.js';
+import { diskProblem, linkProblem, nameProblem, processProblem, restartStep } from './infrastructure.js';
 import { listedJournalNodes, type ListedJournalNode } from './journal-lists.js';
 import {
   act,
@@ -52,17 +52,14 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
   const erased = erasedEditConcerns(active, nodes);
   if (erased.length > 0) return [...silence, ...erased];
   const reached = problemsFor(cluster, active);
-  const stale = nodes.map((node, index) => (isUsable(reached[index]) ? syncProblem(cluster, node) : undefined));
+  const stale = nodes.map((node, index) => (isUsable(reached[index]) ? syncProblem(cluster, active, node) : undefined));
   const all = nodes.map((_, index) => worstOf(reached[index], stale[index]));
   const deciding = limitingOf(all, majorityOf(nodes));
   if (deciding?.level === 'failed') {
     const outOfSync = 'journal-quorum-lost/out-of-sync';
     const isStale = stale.some(Boolean);
-    const handOver = act(
-      `Restart ${active.id}. Its successor opens a segment that every JournalNode takes.`,
-      `restart ${active.id}`,
-    );
-    const forStale = cluster.isWatched ? advise(outOfSync) : handOver;
+    const handOver = `Restart ${active.id}. Its successor opens a segment that every JournalNode takes.`;
+    const forStale = cluster.isWatched ? advise(outOfSync) : restartStep(cluster, [active], handOver);
     const concerns = concernOf('active-rejects-writes', all, {
       title: `${active.id} cannot commit edits`,
       condition: isStale ? outOfSync : quorumCondition(deciding),
@@ -236,13 +233,13 @@ function lagProblem(active: RoleState, node: RoleState): Problem | undefined {
     : problemOf(node, 'degraded', `{} {is|are} behind ${active.id}`, evidence, remedy);
 }
 
-function syncProblem(cluster: Cluster, node: RoleState): Problem | undefined {
+function syncProblem(cluster: Cluster, active: RoleState, node: RoleState): Problem | undefined {
   if (node.inSync !== false) return undefined;
-  const { id, txid, openSegment, grantedEpoch } = cluster.active ?? {};
+  const { id, txid, openSegment, grantedEpoch } = active;
   // A promotion that only this JournalNode saw has left its promise behind. No roll changes the writer's epoch.
   if (grantedEpoch !== undefined && BigInt(node.promisedEpoch ?? 0) > BigInt(grantedEpoch)) {
     const evidence = `${id} has epoch ${grantedEpoch}, and ${node.id} has promised ${node.promisedEpoch}.`;
-    const remedy = act(`Restart ${id}. Its successor takes a newer epoch.`, `restart ${id}`);
+    const remedy = restartStep(cluster, [active], `Restart ${id}. Its successor takes a newer epoch.`);
     return problemOf(node, 'failed', '{} {is|are} out of sync until the next failover', evidence, remedy);
   }
   const evidence =
