@@ -57,6 +57,16 @@ export interface Need {
   readonly count: number;
 }
 
+export const subsetsOf = <T>(items: readonly T[]): readonly (readonly T[])[] =>
+  items.reduce<readonly (readonly T[])[]>((all, item) => all.flatMap((some) => [some, [...some, item]]), [[]]);
+
+/** A need that is also met once all the causes of one of `alternatives` are repaired. */
+export function withAlternatives({ members, count }: Need, alternatives: Need['members']): Need {
+  if (alternatives.length === 0) return { members, count };
+  const enough = subsetsOf(members).filter(({ length }) => length === count);
+  return { members: [...enough.map((some) => some.flat()), ...alternatives], count: 1 };
+}
+
 /** With more causes than this, there are too many combinations to try, and all are kept. */
 const MAX_COMBINED = 10;
 

@@ -203,7 +203,7 @@ export function unverified(id: FindingId, level: 'unknown' | 'unchecked', summar
 const causesOf = (problems: readonly Problem[]): readonly RootCause[] =>
   problems.flatMap(({ remedy }) => remedy.causes ?? []);
 
-const allCausesOf = (problems: readonly Problem[]): readonly RootCause[] =>
+export const allCausesOf = (problems: readonly Problem[]): readonly RootCause[] =>
   distinctCauses([...causesOf(problems), ...problems.flatMap(({ furtherCauses = [] }) => furtherCauses)]);
 
 /** Combines `start jn1` and `start jn2` into `start jn1 jn2`. */

@@ -1,14 +1,15 @@
 /** Whether ZooKeeper can move the lock, and whether a ZKFC can use it. */
 import { roleAt } from '../base/cluster-map.js';
-import { weightOf, type Voting } from '../base/quorum.js';
+import { isQuorum, weightOf, type Voting } from '../base/quorum.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { ensembleConfigOf, isLeading, votingOf } from '../observe/voting.js';
 import { hasUnwatchedServers } from '../observe/watch/cross-checks.js';
-import { causeKey } from './causes.js';
+import { causeKey, subsetsOf, withAlternatives, type Need } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { diskProblem, linkProblem, processProblem } from './infrastructure.js';
 import {
   act,
+  allCausesOf,
   concernOf,
   isUsable,
   limitingOf,
@@ -23,6 +24,9 @@ import {
   type Problem,
 } from './problem.js';
 import { isSilent, marginText, quorumProblem, silenceText } from './quorum.js';
+
+/** A larger ensemble has too many quorums to try. */
+const MAX_COMBINED_VOTERS = 7;
 
 export class Ensemble {
   readonly concerns: readonly Concern[];
@@ -113,9 +117,25 @@ export class Ensemble {
       );
       // The quorum may consist of servers that are not watched.
       if (hasUnwatchedServers(this.#cluster.roles)) return concernOf('zookeeper-quorum', causes, { level: 'unknown' });
-      return concernOf('zookeeper-quorum', causes, { title: 'no ZooKeeper quorum', doubt, deciding });
+      const lost = concernOf('zookeeper-quorum', causes, { title: 'no ZooKeeper quorum', doubt, deciding });
+      return lost.map((each) => ({ ...each, need: each.need && withAlternatives(each.need, this.#otherQuorums()) }));
     }
     return riskOf('zookeeper-degraded', problems, { detail: marginText(this.#cluster, this.#voting, problems) });
+  }
+
+  /** What each quorum would need repaired to elect a leader of its own. */
+  #otherQuorums(): Need['members'] {
+    const { voters, groups } = this.#voting;
+    if (this.#cluster.faults.length === 0 || voters.length > MAX_COMBINED_VOTERS) return [];
+    const pairs = voters.flatMap((leader) =>
+      voters.map((server) => ({ ends: [server, leader], problem: this.#memberProblem(server, leader) })),
+    );
+    return subsetsOf(voters)
+      .filter((some) => isQuorum({ voters, groups }, (server) => some.includes(server)))
+      .map((some) => pairs.flatMap(({ ends, problem }) => (ends.every((it) => some.includes(it)) && problem) || []))
+      .map((problems) => problems.filter((each) => !isUsable(each) && (each.remedy.causes || !each.remedy.transient)))
+      .filter((problems) => problems.length > 0 && problems.every(({ remedy }) => remedy.causes))
+      .map(allCausesOf);
   }
 
   /** A leader that is only slow may keep its place, however good the alternatives are. */
