@@ -8,6 +8,7 @@ import { inForce, isHalted, lockSilentSince } from './reach.js';
 import {
   activeZkfcOf,
   factsOf,
+  memberOf,
   membersOf,
   monitoredBy,
   withFacts,
@@ -26,6 +27,7 @@ import {
   type Takeover,
 } from './takeover.js';
 import { book } from './waits.js';
+import { lacksJournal } from './write-path.js';
 
 /** A takeover that began with `cause`, with the waits since then. */
 export function takeoverFrom(account: Account, cause: Cause): Takeover {
@@ -304,6 +306,9 @@ export function checkRestored(account: Account, atMs: number): Account {
   const { running, active, lock } = account;
   if (running === undefined || running.to !== active || !factsOf(account, active).isActive) return account;
   if (factsOf(account, lock?.zkfc).hasFailedCheck) return account;
+  // Without a journal it is about to abort, and the failover goes on.
+  const nameNode = memberOf(account, active);
+  if (nameNode !== undefined && lacksJournal(account, nameNode, inForce(account))) return account;
   return lock !== undefined && lock.orphanedMs === undefined && threatOf(account) === undefined
     ? settled(account, atMs)
     : account;
