@@ -145,8 +145,9 @@ export const disconnectedDuringWait =
   (scene) => {
     const [wait] = heardNoOtherHost(scene) ?? [];
     if (wait === undefined) return undefined;
+    // A ZKFC whose log has ended may have gone down with ZooKeeper's host.
     const states = scene.daemons
-      .filter(({ kind }) => kind === 'zkfc')
+      .filter((daemon) => daemon.kind === 'zkfc' && (!isRecent || logsAfter(daemon, beganAt(wait))))
       .map((zkfc) => lastBefore(zkfc.observations, wait.at + 2 * NEAR_MS, named('connected', 'disconnected')));
     const isOwn = (seen: Observation): boolean => seen.daemon.member === scene.from;
     const lost = states.filter((seen) => seen?.name === 'disconnected');

@@ -30,7 +30,10 @@ const decisive =
   (scope: Scope): Scope =>
   (...names) =>
   (scene) => {
-    const aborts = scope(...ABORTS)(scene) ?? [];
+    const signals = scope('signal')(scene) ?? [];
+    const isOrderly = ({ name, daemon, at }: Observation): boolean =>
+      name === 'exited' && signals.some((signal) => signal.daemon === daemon && signal.at <= at);
+    const aborts = (scope(...ABORTS)(scene) ?? []).filter((seen) => !isOrderly(seen));
     const isOnlyWarnings = !scene.hadActive && scene.attempt === undefined;
     const abortsWithReason = aborts.filter(({ name }) => name === 'journal-failed');
     return where(scope(...names), (seen) =>

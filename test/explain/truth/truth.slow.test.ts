@@ -73,6 +73,8 @@ test.each([
   ['the election after the loss of a third NameNode proves no clock offset', 810_700, 'intact'],
   ["a frozen host can take ZooKeeper's leader with it", 925_740, 'intact'],
   ["a standby's ZKFC that finds the only ZooKeeper server down has lost no session", 18_255, 'intact'],
+  ['a dropped JournalNode is not the trigger of an orderly stop', 338_961, 'intact'],
+  ['a ZKFC whose log has ended does not show that ZooKeeper served', 339_157, 'intact'],
   ['a ZKFC that gave up a slow promotion has not lost the lock with its session', 679_793, 'intact'],
 ])('%s', async (_, seed, damage) => {
   const result = await evaluate(await recordSimulated(seed), damage);
