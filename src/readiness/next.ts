@@ -26,7 +26,7 @@ export function withWholeStep(cluster: Cluster, concern: Concern): Concern {
 
 /** A bare `heal` starts every dead role, and exits with 1 if one of them fails. Its other repairs remain. */
 function failingStartsText(cluster: Cluster): string {
-  const failing = cluster.roles.filter(
+  const failing = cluster.everyRole.filter(
     (role) => role.state === 'dead' && (lacksEdits(role) || storageProblemOf(cluster, role) !== undefined),
   );
   return failing.length === 0 ? '' : ` The command may fail to start ${idsOf(failing)}.`;

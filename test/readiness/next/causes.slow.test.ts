@@ -367,3 +367,45 @@ test.for([['kill zkfc2'], ['stop zkfc2'], ['pause zkfc2']])(
     expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
   },
 );
+
+test.for([['net isolate m2'], ['net isolate jn2'], ['pause jn2']])(
+  'an unformatted JournalNode is found after `%s`',
+  async ([step]) => {
+    const cluster = await after(['put', 'stop jn2', 'disk wipe jn2', 'start jn2', step], {}, { nameNodes: 3 });
+    expect(await cluster.check(' --verbose')).toContain('jn2 has no VERSION file');
+    expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
+  },
+);
+
+test.for([['disk full nn1'], ['disk readonly nn1'], ['disk fail-sync nn1']])(
+  'a stale active is not restarted under `%s`',
+  async ([step]) => {
+    const force = 'haadmin -transitionToActive --forceactive --forcemanual nn2';
+    const cluster = await after(['stop zkfc2', 'stop zkfc1', force, step]);
+    expect(await cluster.check()).toMatch(/so that nn1 can be restarted\.\n +halab heal f1/);
+    expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
+  },
+);
+
+test.for([['kill jn1'], ['pause jn1'], ['disk full jn1']])(
+  '`%s` is no cause while the active is cut off from all JournalNodes',
+  async ([step]) => {
+    const settings = { 'dfs.qjournal.write-txns.timeout.ms': '60000', 'dfs.ha.log-roll.period': '600s' };
+    const cluster = await after([step, 'net cut nn1 journalnode'], settings);
+    const { findings } = await observe(cluster);
+    expect(findings.find(({ id }) => id === 'active-rejects-writes')).toMatchObject({
+      rootCauses: [{ type: 'fault', summary: expect.stringContaining('the link is cut') }],
+      command: expect.stringMatching(/^heal/),
+    });
+  },
+);
+
+test.for([['kill jn3'], ['pause jn3'], ['net isolate jn3']])(
+  "a standby's cut link to a JournalNode is a cause beside `%s`",
+  async ([step]) => {
+    const { findings } = await observe(await after([step, 'net cut nn2 jn3']));
+    expect(findings.find(({ id }) => id === 'journal-degraded').rootCauses).toContainEqual(
+      expect.objectContaining({ summary: expect.stringContaining('between nn2 and jn3') }),
+    );
+  },
+);
