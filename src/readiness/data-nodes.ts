@@ -83,8 +83,14 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
   const deciding = limitingOf(problems, needed);
   // If the standbys lack them too, their findings say so.
   const hasDataNodes = (standby: RoleState): boolean => isUsable(limitingOf(problemsAt(cluster, standby), needed));
-  if (deciding?.level !== 'failed' || !standbys.some(hasDataNodes)) return [];
-  return riskOf('no-datanode', problems, { ...meaning, deciding });
+  if (deciding?.level === 'failed')
+    return standbys.some(hasDataNodes) ? riskOf('no-datanode', problems, { ...meaning, deciding }) : [];
+  // Until it is declared dead, such a DataNode is given blocks that it cannot report.
+  const cut = cluster
+    .ofKind('datanode')
+    .map((node) => (node.answers ? linkProblem(cluster, node, active) : undefined))
+    .filter((link) => link?.level === 'failed');
+  return riskOf('datanodes-unregistered', cut, { names: meaning.names });
 }
 
 /** One entry for each DataNode. Without a NameNode, only the DataNodes' own problems count. */

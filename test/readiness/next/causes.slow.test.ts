@@ -409,3 +409,12 @@ test.for([['kill jn3'], ['pause jn3'], ['net isolate jn3']])(
     );
   },
 );
+
+test.for([['net cut dn3 nn1'], ['net cut dn3 m1 --one-way'], ['net cut m1 dn2 --one-way']])(
+  'a DataNode that `%s` keeps from the active is a risk',
+  async ([step]) => {
+    const cluster = await after([step]);
+    expect(await cluster.check()).toMatch(/^AT RISK: dn\d cannot reach nn1/);
+    expect(await followNext(cluster)).toMatchObject({ outcome: 'ready', trail: ['heal f1'] });
+  },
+);
