@@ -3,6 +3,7 @@ import {
   culpritsOf,
   ensembleCulprits,
   isUnfitBy,
+  needlessExpiryOf,
   reconnectionCulprits,
   startBlockersOf,
   undetectedBy,
@@ -58,7 +59,9 @@ export function charged<T extends Outage & Charges>(outage: T, origins: Origins,
   // Once the first fault is over, the outage lasts only because of what else has happened to the old active.
   const isCauseOver = outage.takeovers.length === 0 && partsOf(account, outage.cause).some(({ endedMs }) => endedMs);
   const reasons = stallOf(account)?.reasons ?? [];
-  const own = isCauseOver ? reasons.filter(({ kind }) => kind === 'down') : [];
+  const own = isCauseOver
+    ? [...reasons.filter(({ kind }) => kind === 'down'), ...needlessExpiryOf(account, detectMsOf(account))]
+    : [];
   const blockers = [...new Set([...outage.blockers, ...reasons.map(({ text }) => text)])];
   const direct = decisive(account, traced(origins, [...culpritsOf(account, progress, reasons), ...own]));
   const faults = direct.flatMap((each) => partsOf(account, each));

@@ -215,6 +215,19 @@ export function undetectedBy(account: Account): Some {
   return isSilent ? reasonsSince(account, NOW, (some) => isCutOff(account, zkfc, some)) : [];
 }
 
+/** What has cost the old active its lock, if its own fault ended within `detectMs` and would not have. */
+export function needlessExpiryOf(account: Account, detectMs: number): Some {
+  const { running } = account;
+  const { nameNode, zkfc } = pairsOf(account).find((pair) => pair.nameNode.id === account.active) ?? {};
+  if (running?.release !== 'expired' || nameNode === undefined || zkfc === undefined) return [];
+  const own = partsOf(account, running.cause);
+  const hasEnded = since(account, running.beganMs).some(({ kind, role }) => kind === 'down' && role === nameNode.id);
+  const isBrief = own.length > 0 && own.every(({ endedMs = Infinity }) => endedMs < running.beganMs + detectMs);
+  if (hasEnded || !isBrief || isCutOff(account, zkfc, own)) return [];
+  const expiredMs = running.phases.find(({ phase }) => phase === 'expire')?.endedMs ?? 0;
+  return since(account, running.beganMs).filter((each) => each.atMs < expiredMs && isCutOff(account, zkfc, [each]));
+}
+
 /** A ZKFC that has reconnected promotes its NameNode again, and cannot leave the election until that call returns. */
 export function reconnectionCulprits(account: Account): Some {
   const zkfc = memberOf(account, activeZkfcOf(account));
