@@ -182,9 +182,10 @@ function promotionCulprits(account: Account, pair: Pair, { beganMs: sinceMs, cau
     );
   const { isPromoting } = factsOf(account, zkfc.id);
   const hasRequest = (factsOf(account, nameNode.id).promotionMs ?? -Infinity) >= (step?.startedMs ?? NOW);
+  const journal = isPromoting ? reasonsSince(account, NOW, (some) => lacksJournal(account, nameNode, some)) : [];
   return firstOf(
-    () => reasonsSince(account, NOW, (some) => isUnhealthy(pair, some)),
-    () => (isPromoting ? reasonsSince(account, NOW, (some) => lacksJournal(account, nameNode, some)) : []),
+    // A NameNode that does not run would otherwise be waiting for the journal.
+    () => [...reasonsSince(account, NOW, (some) => isUnhealthy(pair, some)), ...journal],
     () => (hasRequest ? reasonsSince(account, NOW, (some) => hasImpairedJournal(account, nameNode, some)) : []),
     () => reasonsSince(account, step?.startedMs ?? NOW, (some) => isUnhealthy(pair, some)),
     () => (isPromoting ? journalCulprits(account, nameNode, sinceMs) : zooKeeperCulprits(account, zkfc, sinceMs)),
