@@ -2,7 +2,7 @@
 import { PHASES, type Phase } from '../../account/failover.js';
 import type { EndedPhase } from '../../account/takeover.js';
 import { differ, lastBefore, named, type Observation } from '../observation.js';
-import { ensembleWasDown, heardNoOtherHost, hostUnreachable, oldDaemon } from '../rules/conditions.js';
+import { ensembleTrouble, ensembleWasDown, heardNoOtherHost, hostUnreachable, oldDaemon } from '../rules/conditions.js';
 import { leaderLost } from '../rules/leader.js';
 import { isLeading } from '../rules/ensemble.js';
 import { forcedTakeover } from '../rules/interventions.js';
@@ -71,9 +71,10 @@ function isLeavingInDoubt({ all, from, episode }: Scene, ends: Ends): boolean {
   return yielded.at - quit.at > YIELD_MS || yielded.record.line > quit.record.line + 1;
 }
 
-/** Without a quorum, a ZKFC is disconnected whether or not it is cut off, and may have detected the failure. */
+/** Without a leader, a ZKFC is disconnected whether or not it is cut off, and may have detected the failure. */
 const quitDuringOutage = (scene: Scene): boolean =>
-  scene.onset.some(named('election-quit')) && ensembleWasDown(scene) !== undefined;
+  scene.onset.some(named('election-quit')) &&
+  either(ensembleWasDown, ensembleTrouble('zk-looking'))(scene) !== undefined;
 
 export function unknownPhasesOf(
   scene: Scene,
