@@ -86,7 +86,10 @@ export function promotionOf(
   const shared = [...quorums, ...unfenced, ...held].filter(hasFailed);
   const paths = contenders.map((nameNode) => {
     const isFenced = nameNode === cluster.role(cluster.service.breadcrumb);
-    const rivals = isFenced ? contenders.flatMap((rival) => fatalObstacles(cluster, rival, ensemble)) : [];
+    // A paused holder of the lock resumes its term without an election.
+    const keepsTerm = nameNode === holder && nameNode.state === 'paused' && cluster.zkfcOf(nameNode)?.inElection;
+    const rivals =
+      isFenced && !keepsTerm ? contenders.flatMap((rival) => fatalObstacles(cluster, rival, ensemble)) : [];
     const isHeld = ({ keepsLock }: Concern): boolean => keepsLock === true && held.length > 0 && nameNode === holder;
     const own = [
       ...rivals,
