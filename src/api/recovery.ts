@@ -86,7 +86,10 @@ function otherProblems(state: ClusterState): readonly Remaining[] {
       !(role.inElection !== false && role.hasSession !== false),
   );
   const silent = running.filter(({ answers }) => !answers);
+  // A ZooKeeper server can still abort when it synchronizes with the leader.
+  const looking = running.filter(({ mode }) => mode === 'looking');
   return [
+    ...about(looking, 'is looking for a leader', 'are looking for a leader', 'check'),
     ...about(silent, 'does not respond', 'do not respond', 'check'),
     ...about(outside, 'is not in the election', 'are not in the election', 'check'),
   ];

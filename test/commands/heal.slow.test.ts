@@ -31,9 +31,10 @@ const truthOf = (arena) => ({
 
 /**
  * The JournalNodes restart under an idle active; a failover begins during a probe; a slow demotion aborts; a failed
- * promotion closes the JournalNodes' segments; a standby is promoted without a deleted segment.
+ * promotion closes the JournalNodes' segments; a standby is promoted without a deleted segment; a ZooKeeper server
+ * aborts when it rejoins.
  */
-const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [175, 237, 254928, 675229, 851889];
+const HARD_SEEDS = process.env.ORACLE_SEEDS ? [] : [175, 237, 103614, 254928, 675229, 851889];
 
 test.for([...seedsOf(1, 30), ...HARD_SEEDS])('seed %i', { timeout: 120_000 }, (seed) =>
   inCase(seed, async ({ arena, dice, pass, injectFaults }) => {
