@@ -134,10 +134,13 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
       some.filter(({ kind }) => kind === 'down'),
     ),
   );
+  // A JournalNode's disk is the same for every NameNode, so it did not decide which one took over.
+  const isOwn = (each: Disturbance): boolean =>
+    each.kind !== 'fault' || membersOf(account, 'journalnode').every((node) => canWrite([each], node));
   return [
     ...(journal.length > 0 ? journal : restart),
     ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
-    ...others.flatMap((pair) => reasonsSince(account, unfitMs, (some) => isUnfit(account, pair, some))),
+    ...others.flatMap((pair) => reasonsSince(account, unfitMs, (some) => isUnfit(account, pair, some.filter(isOwn)))),
     // The fault for which another one lost the role may have ended before that.
     ...(cause !== undefined && from !== nameNode.id ? partsOf(account, cause) : []),
   ];
