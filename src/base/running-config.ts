@@ -34,6 +34,8 @@ export interface RunningConfig {
     /** The shortest timeout of a call to the JournalNodes. */
     readonly journalTimeoutMs: number;
     readonly minReplication: number;
+    /** Present if dfs.ha.nn.not-become-active-in-safemode is true. */
+    readonly isUnhealthyInSafeMode?: true;
   };
   readonly zkfc?: {
     readonly fencing: readonly FenceOutline[];

@@ -21,6 +21,7 @@ export function runningConfigOf(config: Reported): RunningConfig {
       rollPeriodMs: config.logRollPeriodMs,
       tailPeriodMs: Math.max(config.tailEditsPeriodMs, config.tailEditsBackoffMaxMs),
       tailsInProgress: config.tailInProgress,
+      ...(config.notBecomeActiveInSafeMode && { isUnhealthyInSafeMode: true }),
       checkpointPeriodMs: config.checkpointPeriodMs,
       checkpointTxns: config.checkpointTxns,
       checkpointCheckMs: config.checkpointCheckPeriodMs,

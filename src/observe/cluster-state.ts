@@ -211,6 +211,8 @@ export interface RoleState {
   /** Its host has no power. */
   readonly powerless?: boolean;
   readonly config?: RunningConfig | undefined;
+  /** NameNode in a lab that does not answer: it last started with this setting of its `config`. */
+  readonly isUnhealthyInSafeMode?: true;
   /** NameNode: the last epoch that the JournalNodes granted it. */
   readonly grantedEpoch?: string;
   /** NameNode: it answers as a standby, but is still closing its edit log, which can abort it. */

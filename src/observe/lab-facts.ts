@@ -27,8 +27,14 @@ export class RoleReports {
   /** A role that does not answer may have been replaced by a process that has not reported yet. */
   addTo<Role extends RoleState>(role: Role): Role {
     const { epoch, isActive, ...reported } = this.#byRole.get(role.id) ?? {};
-    const { corruptedFiles } = reported;
-    if (!role.answers) return corruptedFiles === undefined ? role : { ...role, corruptedFiles };
+    const { corruptedFiles, config } = reported;
+    const { isUnhealthyInSafeMode } = config?.namenode ?? {};
+    if (!role.answers)
+      return {
+        ...role,
+        ...(corruptedFiles && { corruptedFiles }),
+        ...(isUnhealthyInSafeMode && { isUnhealthyInSafeMode }),
+      };
     // A follower's last zxid belongs to an earlier epoch until the first write of the new one.
     const isNewer = epoch !== undefined && role.epoch !== undefined && BigInt(epoch) > BigInt(role.epoch);
     const isDemoting = isActive === true && role.haState === 'STANDBY';

@@ -85,10 +85,10 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
   const hasDataNodes = (standby: RoleState): boolean => isUsable(limitingOf(problemsAt(cluster, standby), needed));
   if (deciding?.level === 'failed')
     return standbys.some(hasDataNodes) ? riskOf('no-datanode', problems, { ...meaning, deciding }) : [];
-  // Until it is declared dead, such a DataNode is given blocks that it cannot report.
+  // Until it is declared dead, such a DataNode is given blocks that it cannot report. Its connection may be gone.
   const cut = cluster
     .ofKind('datanode')
-    .map((node) => (node.answers ? linkProblem(cluster, node, active) : undefined))
+    .map((node) => (node.answers ? linkProblem(cluster, node, active, { isNew: true }) : undefined))
     .filter((link) => link?.level === 'failed');
   return riskOf('datanodes-unregistered', cut, { names: meaning.names });
 }

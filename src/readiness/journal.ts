@@ -188,9 +188,11 @@ const timeoutOf = ({ roles }: Cluster): number =>
 
 function nodeProblem(cluster: Cluster, node: RoleState): Problem | undefined {
   const remedy = advise('journal-storage/not-formatted');
+  const storage = storageProblemOf(cluster, node);
   return worstOf(
-    storageProblemOf(cluster, node),
-    processProblem(cluster, node),
+    storage,
+    // The repair of its storage stops it, which also ends a pause.
+    storage && node.state === 'paused' ? undefined : processProblem(cluster, node),
     rpcProblem(node),
     diskProblem(cluster, node, timeoutOf(cluster)),
     node.formatted === false

@@ -155,6 +155,10 @@ export function concernOf(
   const isLoss = title !== undefined && deciding.level === 'failed';
   const problems = found.filter((each) => each !== undefined).filter((each) => !isLoss || !isUsable(each));
   const need = meaning.deciding?.level === 'failed' ? needOf(problems, deciding) : undefined;
+  const rootCauses = need === undefined ? allCausesOf(problems) : decisiveCauses([need]);
+  const isDecisive = (problem: Problem): boolean =>
+    allCausesOf([problem]).some((cause) => rootCauses.map(causeKey).includes(causeKey(cause)));
+  const first = (need && [deciding, ...problems].find(isDecisive)) ?? deciding;
   const text = problemsText(problems);
   const why = sentences(problems.flatMap((each) => each.why ?? []));
   const impact = deciding.level === 'unknown' ? doubt : title;
@@ -165,12 +169,12 @@ export function concernOf(
       roles: distinct(problems.map(({ role }) => role)),
       summary: impact === undefined ? text : `${impact} (${text})`,
       ...(impact !== undefined && { impact, reason: text }),
-      rootCauses: deciding.remedy.causes && (need === undefined ? allCausesOf(problems) : decisiveCauses([need])),
+      rootCauses: deciding.remedy.causes && rootCauses,
       need,
       evidence: sentences(problems.flatMap((each) => [each.evidence, each.why ?? []].flat())),
       ...(why !== '' && { why }),
       condition,
-      remedy: forAll(deciding.remedy, problems),
+      remedy: forAll(first.remedy, problems),
       ...overrides,
     },
   ];

@@ -103,9 +103,9 @@ export function promotionOf(
     const steps = new Set(decisiveCauses(needsOf(lasting)).map((cause) => causeKey(wholeCause(cluster, cause))));
     const repairs = steps.size + otherCausesOf(lasting).length;
     const isOpen = own.some(({ remedy }) => remedy.needsDecision);
-    // The settings of an absent NameNode are not known, so neither is whether safe mode would keep it from its turn.
-    const isInDoubt = !answers && holdProblem(cluster, nameNode, 'safe-mode') !== undefined;
-    const cost = [Math.max(0, ...own.map(rankOf)), Number(isOpen), Number(isInDoubt), repairs, distance];
+    // An absent NameNode that is held in safe mode would accept no writes, even if it may be promoted.
+    const isHeldSafe = !answers && holdProblem(cluster, nameNode, 'safe-mode') !== undefined;
+    const cost = [Math.max(0, ...own.map(rankOf)), Number(isOpen), Number(isHeldSafe), repairs, distance];
     return { nameNode, own, cost };
   });
   type Path = (typeof paths)[number];

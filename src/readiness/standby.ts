@@ -146,7 +146,10 @@ export function absenceOf(cluster: Cluster, nameNode: RoleState): Problem | unde
 }
 
 function healthProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
-  const held = holdProblem(cluster, nameNode, 'no-active');
+  const held = worstOf(
+    holdProblem(cluster, nameNode, 'no-active'),
+    nameNode.isUnhealthyInSafeMode && holdProblem(cluster, nameNode, 'safe-mode'),
+  );
   if (held !== undefined || nameNode.health === 'healthy') return held;
   // The problem of its ZKFC says why the health is unknown.
   if (nameNode.healthChecks === 'stalled' && cluster.map.automaticFailover) return undefined;

@@ -418,3 +418,14 @@ test.for([['net cut dn3 nn1'], ['net cut dn3 m1 --one-way'], ['net cut m1 dn2 --
     expect(await followNext(cluster)).toMatchObject({ outcome: 'ready', trail: ['heal f1'] });
   },
 );
+
+test.for([
+  ['kill nn1 nn2', 'true'],
+  ['stop nn2 nn1', 'true'],
+  ['kill nn1 nn2', 'false'],
+])('safe mode awaits both NameNodes after `%s`, and not-become-active-in-safemode is %s', async ([step, value]) => {
+  const cluster = await after(['hold safe-mode namenode', step], { 'dfs.ha.nn.not-become-active-in-safemode': value });
+  const { rootCauses } = (await observe(cluster)).findings.find(({ id }) => id === 'no-active');
+  expect(rootCauses.some(({ type }) => type === 'fault')).toBe(value === 'true');
+  expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
+});

@@ -63,11 +63,12 @@ const REPAIRS = {
   down: (cluster, { target }) => revive(cluster, [target]),
   async storage(cluster, { target }) {
     const { arena } = cluster;
-    const source = journalSourceFor(target, (await observe(cluster)).roles);
+    const targets = target.split(', ');
+    const source = journalSourceFor(targets[0], (await observe(cluster)).roles);
     if (source !== undefined) {
-      await attempt(cluster, () => arena.kill(rolesAt(arena, [target])));
-      copyDirectories(arena, source.id, target);
-      return revive(cluster, [target]);
+      await attempt(cluster, () => arena.kill(rolesAt(arena, targets)));
+      for (const each of targets) copyDirectories(arena, source.id, each);
+      return revive(cluster, targets);
     }
     const before = arena.faults();
     const isOwn = ({ rootCauses: [cause] }) => cause?.type === 'storage' && cause.target === target;
@@ -80,7 +81,7 @@ const REPAIRS = {
     // The steps may have had to end a fault, which is not part of this repair.
     const ended = before.filter(({ id }) => !arena.faults().some((each) => each.id === id));
     for (const { fault } of ended) await attempt(cluster, () => arena.inflict(fault));
-    await revive(cluster, target.split(', '));
+    await revive(cluster, targets);
   },
   command: (cluster, { target }) => cluster.halab(target),
 };
