@@ -226,7 +226,12 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'LockLost':
       return lockLost(account, role, event.session, atMs);
     case 'LockCreated':
-      return lockCreated(withFacts(account, role, { isPromoting: false }), role, event.session, atMs);
+      return lockCreated(
+        withFacts(account, role, { isPromoting: false, answeredMs: undefined }),
+        role,
+        event.session,
+        atMs,
+      );
     case 'FencingAttempted':
       return fencingRan(account, { ...event, by: role });
     case 'FencingFailed':
@@ -235,7 +240,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       return attemptFailed(account, { step: event.type === 'FencingFailed' ? 'fencing' : 'promotion', target, reason });
     }
     case 'ActivationRequested':
-      return activationRequested(withFacts(account, role, { isPromoting: true }), role, atMs);
+      return activationRequested(withFacts(account, role, { isPromoting: true, answeredMs: undefined }), role, atMs);
     case 'PromotionStarted': {
       const next = withFacts(account, role, { promotionMs: atMs, isPromotionOpen: true });
       return promotionStarted(event.isForced ? promotionForced(next, atMs) : next, role, atMs);

@@ -306,12 +306,12 @@ export function checkRestored(account: Account, atMs: number): Account {
   const { running, active, lock } = account;
   if (running === undefined || running.to !== active || !factsOf(account, active).isActive) return account;
   if (factsOf(account, lock?.zkfc).hasFailedCheck) return account;
-  // Without a journal it is about to abort, and the failover goes on.
+  if (lock === undefined || lock.orphanedMs !== undefined || threatOf(account) !== undefined) return account;
   const nameNode = memberOf(account, active);
-  if (nameNode !== undefined && lacksJournal(account, nameNode, inForce(account))) return account;
-  return lock !== undefined && lock.orphanedMs === undefined && threatOf(account) === undefined
-    ? settled(account, atMs)
-    : account;
+  if (nameNode === undefined || !lacksJournal(account, nameNode, inForce(account))) return settled(account, atMs);
+  // Without a journal it may abort before it answers its ZKFC. One timer of that call can follow another at once.
+  const { answeredMs = Infinity } = factsOf(account, lock.zkfc);
+  return answeredMs < atMs ? settled(account, answeredMs) : account;
 }
 
 function settled(account: Account, atMs: number): Account {

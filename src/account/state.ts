@@ -102,6 +102,8 @@ export interface RoleFacts {
   readonly isUnanswered?: boolean;
   /** A ZKFC has asked its NameNode to become active since it took the lock. */
   readonly isPromoting?: boolean;
+  /** When the last timer of a ZKFC's request for a promotion under its present lock ended, unless another runs. */
+  readonly answeredMs?: number | undefined;
   /** A ZKFC has left the election. */
   readonly hasLeft?: boolean;
   readonly joinedMs?: number;

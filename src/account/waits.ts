@@ -79,7 +79,8 @@ export function bookForActive(account: Account, span: Span): Account {
 
 export function startTimer(account: Account, started: RunningTimer): Account {
   const others = account.timers.filter(({ role, timer }) => role !== started.role || timer !== started.timer);
-  return { ...account, timers: [...others, started] };
+  const next = { ...account, timers: [...others, started] };
+  return started.timer === 'activation' ? withFacts(next, started.role, { answeredMs: undefined }) : next;
 }
 
 export function endTimer(account: Account, ended: RunningTimer, toMs: number, hasExpired: boolean): Account {
@@ -87,6 +88,7 @@ export function endTimer(account: Account, ended: RunningTimer, toMs: number, ha
   let next: Account = { ...account, timers: account.timers.filter((each) => each !== ended) };
   if (timer === 'graceful-fence' || timer === 'fence-method')
     next = withFacts(next, role, { hasTimedOut: hasExpired && key !== CONNECT_RETRY_INTERVAL });
+  if (timer === 'activation' && !hasExpired) next = withFacts(next, role, { answeredMs: toMs });
   // That a promotion was answered in time says nothing about why it took so long.
   if (!isBlocking(account, ended) || (timer === 'activation' && !hasExpired)) return next;
   // All followers time out on a lost leader together.
