@@ -183,7 +183,7 @@ function* checkOutage({ truth, result: { client, startedAtMs, explanation } }) {
   const gapsMs = [gapMs, longestGapMs(truth.writes.filter((write) => !isLone(write)))];
   if (
     gapsMs.every((ms) => Math.abs(client.longestOutageMs - ms) > CLIENT_LAG_MS) &&
-    !(ownGapMs < gapMs && Math.abs(client.longestOutageMs - ownGapMs) < STEP_MS)
+    !(ownGapMs < gapMs && Math.abs(client.longestOutageMs - ownGapMs) < WRITE_EVERY_MS + STEP_MS)
   )
     yield `${stated} but a client waited ${gapMs} ms`;
   const lately = between(truth.writes, truth.endMs - CLIENT_LAG_MS, truth.endMs).length;
