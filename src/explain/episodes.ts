@@ -37,7 +37,10 @@ const SHUTDOWN_MS = MINUTE_MS;
 const LONG_PAUSE_MS = 45_000;
 
 export const mayBeActive = ({ standing }: Observation): boolean => standing === 'active' || standing === 'unknown';
-export const isSerious = ({ pattern }: Observation): boolean => pattern.alarm === 'loss' || pattern.alarm === 'fatal';
+const isSilentRestart = ({ daemon, pattern, standing }: Observation): boolean =>
+  daemon.kind === 'namenode' && pattern.enters === 'starting' && standing === 'active';
+export const isSerious = (seen: Observation): boolean =>
+  seen.pattern.alarm === 'loss' || seen.pattern.alarm === 'fatal' || isSilentRestart(seen);
 
 export function episodesOf(timeline: readonly Observation[]): readonly Episode[] {
   const splitter = new Splitter();
@@ -231,6 +234,9 @@ class Splitter {
 
   #isAlarm(seen: Observation): boolean {
     const { member } = seen.daemon;
+    // If the active's host took ZooKeeper with it, then its next start can be the first sign of the failure.
+    if (isSilentRestart(seen) && this.#open === undefined && member !== undefined && member === this.#active)
+      return true;
     switch (seen.pattern.alarm) {
       case 'loss':
         if (seen.name === 'exited' && seen.values.status === '0') return false;

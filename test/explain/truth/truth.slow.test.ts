@@ -75,6 +75,7 @@ test.each([
   ["a standby's ZKFC that finds the only ZooKeeper server down has lost no session", 18_255, 'intact'],
   ['a dropped JournalNode is not the trigger of an orderly stop', 338_961, 'intact'],
   ['a ZKFC whose log has ended does not show that ZooKeeper served', 339_157, 'intact'],
+  ['a silent restart of the active is reported before any election', 30_076, 'intact'],
   ['a ZKFC that gave up a slow promotion has not lost the lock with its session', 679_793, 'intact'],
 ])('%s', async (_, seed, damage) => {
   const result = await evaluate(await recordSimulated(seed), damage);
