@@ -12,7 +12,10 @@ type Reported = Pick<
   | 'checkpointTxns'
   | 'checkpointCheckPeriodMs'
   | 'quorumJournal'
-> & { readonly blocks: Pick<NameNodeConfig['blocks'], 'minReplication'> };
+> &
+  Partial<Pick<NameNodeConfig, 'notBecomeActiveInSafeMode'>> & {
+    readonly blocks: Pick<NameNodeConfig['blocks'], 'minReplication'>;
+  };
 
 export function runningConfigOf(config: Reported): RunningConfig {
   const { quorumJournal: journal } = config;

@@ -49,6 +49,7 @@ export function dataNodeConcerns(cluster: Cluster, standby: RoleState): readonly
   const frozen = nodes.map((node) => (node.state === 'paused' ? processProblem(cluster, node) : undefined));
   return [
     ...riskOf('datanodes-unregistered', missing, { names: { namenode: standby.id } }),
+    ...unreportedBlockConcerns(cluster),
     ...riskOf('datanodes-unregistered', frozen, { condition: 'jvm-pause' }),
   ];
 }
@@ -83,14 +84,19 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
   const deciding = limitingOf(problems, needed);
   // If the standbys lack them too, their findings say so.
   const hasDataNodes = (standby: RoleState): boolean => isUsable(limitingOf(problemsAt(cluster, standby), needed));
-  if (deciding?.level === 'failed')
-    return standbys.some(hasDataNodes) ? riskOf('no-datanode', problems, { ...meaning, deciding }) : [];
-  // Until it is declared dead, such a DataNode is given blocks that it cannot report. Its connection may be gone.
+  if (deciding?.level !== 'failed' || !standbys.some(hasDataNodes)) return [];
+  return riskOf('no-datanode', problems, { ...meaning, deciding });
+}
+
+/** Until it is declared dead, a DataNode is given blocks that it cannot report. Its connection may be gone. */
+function unreportedBlockConcerns(cluster: Cluster): readonly Concern[] {
+  const { active } = cluster;
+  if (active === undefined) return [];
   const cut = cluster
     .ofKind('datanode')
     .map((node) => (node.answers ? linkProblem(cluster, node, active, { isNew: true }) : undefined))
     .filter((link) => link?.level === 'failed');
-  return riskOf('datanodes-unregistered', cut, { names: meaning.names });
+  return riskOf('datanodes-unregistered', cut, { names: { namenode: active.id } });
 }
 
 /** One entry for each DataNode. Without a NameNode, only the DataNodes' own problems count. */

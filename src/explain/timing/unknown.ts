@@ -55,8 +55,9 @@ const isReturn = ({ name, daemon, at }: Observation): boolean =>
 const mayBeCutOff = (scene: Scene, detect: EndedPhase | undefined): boolean =>
   detect !== undefined &&
   detect.endedMs > detect.beganMs &&
-  (detect.endedMs > (leaderLost(scene)?.find(isLeading)?.at ?? -Infinity) ||
-    either(heardNoOtherHost, hostUnreachable)(scene) !== undefined);
+  (detect.endedMs > (leaderLost(scene)?.find(isLeading)?.at ?? -Infinity) || showsCutOff(scene));
+
+const showsCutOff = (scene: Scene): boolean => either(heardNoOtherHost, hostUnreachable)(scene) !== undefined;
 
 const isReleaseLate = (phases: readonly EndedPhase[]): boolean =>
   phases.some(({ phase, beganMs, endedMs }) => phase === 'expire' && endedMs - beganMs > COMMIT_MS);
@@ -89,7 +90,10 @@ export function unknownPhasesOf(
   const isOpen = (phase: Phase): boolean => {
     if (phase === 'expire' && ends.has(phase)) return ends.has('elect') && !isReleaseShown(scene, ends);
     if (phase === 'detect' && ends.has(phase))
-      return ((hasExpired || isReleaseLate(phases)) && mayBeCutOff(scene, phases[0])) || isLeavingInDoubt(scene, ends);
+      return (
+        ((hasExpired || (isReleaseLate(phases) && showsCutOff(scene))) && mayBeCutOff(scene, phases[0])) ||
+        isLeavingInDoubt(scene, ends)
+      );
     if (ends.has(phase) || (isDirect && phase !== 'recover')) return false;
     if (phase === 'detect')
       return scene.hadActive && (oldDaemon(scene, 'zkfc') === undefined ? !hasExpired : quitDuringOutage(scene));
