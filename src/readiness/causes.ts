@@ -58,7 +58,7 @@ export interface Need {
 }
 
 export const subsetsOf = <T>(items: readonly T[]): readonly (readonly T[])[] =>
-  items.reduce<readonly (readonly T[])[]>((all, item) => all.flatMap((some) => [some, [...some, item]]), [[]]);
+  items.reduce<readonly (readonly T[])[]>((all, item) => all.flatMap((some) => [[...some, item], some]), [[]]);
 
 /** A need that is also met once all the causes of one of `alternatives` are repaired. */
 export function withAlternatives({ members, count }: Need, alternatives: Need['members']): Need {

@@ -1,4 +1,5 @@
 /** One case of the oracle for causes. Each experiment runs on its own copy of the broken cluster. */
+import { subsetsOf } from '../../../src/readiness/causes.js';
 import { groupFindings } from '../../../src/readiness/groups.js';
 import { readinessLine } from '../../../src/readiness/text.js';
 import { hasOneFault, openCase } from './cause-cases.js';
@@ -118,8 +119,6 @@ function experiment({ seed, finding, named, isFenceHidden, epoch, exited }, repa
   };
   return inCopy(seed, work, { hasWorkingFence: isFenceHidden || repaired.some(({ type }) => type === 'fencing') });
 }
-
-const subsetsOf = (items) => items.reduce((all, item) => all.flatMap((some) => [[...some, item], some]), [[]]);
 
 /** The named causes are sufficient, and each makes the difference together with some of the others. */
 async function judgeCauses(claim) {
