@@ -34,6 +34,18 @@ const MARKERS = {
   recover: /^Catching up to latest edits/,
 };
 
+/** A ZKFC that has decided to quit during a repeated promotion closes its session when that fails, and yields later. */
+function detectionsOf({ logs }, from, beganMs) {
+  const own = between(logs, beganMs, Infinity).filter(({ role }) => role === zkfcOf(from));
+  const isQuitting = (at) =>
+    /^Quitting master/.test(
+      own.slice(0, at).findLast(({ text }) => /^(Quitting master|Entering state)/.test(text))?.text,
+    );
+  return own.filter(
+    ({ text }, at) => MARKERS.detect.test(text) || (/^Exception handling the winning/.test(text) && isQuitting(at)),
+  );
+}
+
 function* checkPhases({ truth }, { from, times }, spans, promotion) {
   const beganMs = spans[0].fromMs;
   const slackMs = isSlow(truth) ? 20_000 : STEP_MS;
@@ -43,7 +55,9 @@ function* checkPhases({ truth }, { from, times }, spans, promotion) {
     if (phase === 'serve') continue;
     const marks =
       { expire: truth.unlocks, catchUp: [promotion] }[phase] ??
-      truth.logs.filter(({ role, text }) => MARKERS[phase].test(text) && (phase !== 'detect' || role === zkfcOf(from)));
+      (phase === 'detect'
+        ? detectionsOf(truth, from, beganMs)
+        : truth.logs.filter(({ text }) => MARKERS[phase].test(text)));
     // After a reconnection, the old holder logs these steps again for the lock that it still has.
     const [unlock] = phase === 'elect' || phase === 'fence' ? between(truth.unlocks, beganMs, toMs) : [];
     const first = between(marks, beganMs, Infinity).find(({ atMs }) => atMs >= (unlock?.atMs ?? -Infinity));

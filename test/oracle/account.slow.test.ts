@@ -20,7 +20,7 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
   : [
       60316, 80343, 80638, 80787, 80880, 120040, 120282, 120951, 130197, 130693, 255018, 377144, 1143199, 986604, 88163,
-      285180, 81752, 470160,
+      285180, 81752, 470160, 829264,
     ];
 const seeds = [...seedsOf(1, 40), ...HARD_SEEDS, ...weightedSeeds()];
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
