@@ -96,7 +96,11 @@ function findOutages(daemons: readonly Daemon[]): readonly QuorumOutage[] {
     if (client === undefined) return;
     const session = sessionAt(client.daemon, client.at)?.values;
     const expiry = expiredBy.get(session?.session);
+    // A new leader that expires its first sessions on time has been serving since its election.
+    const elected = end?.name === 'session-expiring' ? serving.get(end.daemon) : undefined;
+    const isOnTime = elected && isLeading(elected) && endMs - elected.at <= Number(end?.values.timeout) + TICK_MS;
     const wasCutOff =
+      isOnTime ||
       [...serving.values()].some(({ at }) => at > client.at) ||
       (expiry !== undefined && expiry.at > (lookedAt.get(expiry.daemon) ?? -Infinity));
     const startMs = Math.max(servedMs, Math.min(client.at, server?.at ?? Infinity));
