@@ -21,6 +21,8 @@ export interface Problem {
   readonly why?: string | undefined;
   /** The causes of the role's other failures, which remain after the remedy. */
   readonly furtherCauses?: readonly RootCause[];
+  /** The role's milder problems that have a cause of their own. */
+  readonly lesser?: readonly Problem[];
 }
 
 /** A Concern is what problems mean for a failover. assess.ts turns it into a finding or an unverified item. */
@@ -99,13 +101,21 @@ export function worstOf(...problems: readonly (Problem | undefined)[]): Problem 
   const worst = problems.reduce((before, each) => (rankOf(each) > rankOf(before) ? each : before), undefined);
   if (worst === undefined) return undefined;
   const known = allCausesOf([worst]).map(causeKey);
+  const isNew = (problem: Problem): boolean => allCausesOf([problem]).some((cause) => !known.includes(causeKey(cause)));
   const others = problems
     .filter((each) => each !== undefined)
     .filter((each) => each.role === worst.role && rankOf(each) === rankOf(worst))
-    .filter((each) => allCausesOf([each]).some((cause) => !known.includes(causeKey(cause))));
-  if (others.length === 0) return worst;
-  const all = [worst, ...others];
-  return { ...worst, evidence: sentences(all.map(({ evidence }) => evidence)), furtherCauses: allCausesOf(all) };
+    .filter(isNew);
+  const lesser = problems
+    .flatMap((each) => (each?.role === worst.role ? [each, ...(each.lesser ?? [])] : []))
+    .filter((each) => rankOf(each) < rankOf(worst) && isNew(each));
+  const found = lesser.length === 0 ? worst : { ...worst, lesser };
+  return others.length === 0 ? found : withCausesOf(found, others);
+}
+
+function withCausesOf(problem: Problem, others: readonly Problem[]): Problem {
+  const all = [problem, ...others];
+  return { ...problem, evidence: sentences(all.map(({ evidence }) => evidence)), furtherCauses: allCausesOf(all) };
 }
 
 export const isUsable = (problem: Pick<Concern, 'level' | 'remedy'> | undefined): boolean => rankOf(problem) <= 1;
@@ -197,7 +207,9 @@ export function riskOf(
   found: readonly (Problem | undefined)[],
   meaning: Meaning = {},
 ): readonly Concern[] {
-  return concernOf(id, found, { ...meaning, level: 'degraded' });
+  // A milder problem is a risk too, so it remains after the repair of a worse one.
+  const all = found.map((each) => (each?.lesser ? withCausesOf(each, each.lesser) : each));
+  return concernOf(id, all, { ...meaning, level: 'degraded' });
 }
 
 export function unverified(id: FindingId, level: 'unknown' | 'unchecked', summary: string): Concern {

@@ -429,3 +429,14 @@ test.for([
   expect(rootCauses.some(({ type }) => type === 'fault')).toBe(value === 'true');
   expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
 });
+
+test.for([
+  ['kill jn3', 'disk slow jn3 300ms'],
+  ['pause jn3', 'net delay nn1 jn3 300ms'],
+  ['kill zk1', 'disk slow zk1 300ms'],
+])('the risk of `%s` also has the cause `%s`', async (steps) => {
+  const { findings } = await observe(await after(steps));
+  expect(findings.find(({ id }) => id.endsWith('-degraded')).rootCauses).toContainEqual(
+    expect.objectContaining({ type: 'fault' }),
+  );
+});
