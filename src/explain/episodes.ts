@@ -37,8 +37,8 @@ const SHUTDOWN_MS = MINUTE_MS;
 const LONG_PAUSE_MS = 45_000;
 
 export const mayBeActive = ({ standing }: Observation): boolean => standing === 'active' || standing === 'unknown';
-const isSilentRestart = ({ daemon, pattern, standing }: Observation): boolean =>
-  daemon.kind === 'namenode' && pattern.enters === 'starting' && standing === 'active';
+const isSilentRestart = ({ pattern, standing }: Observation): boolean =>
+  pattern.enters === 'starting' && standing === 'active';
 export const isSerious = (seen: Observation): boolean =>
   seen.pattern.alarm === 'loss' || seen.pattern.alarm === 'fatal' || isSilentRestart(seen);
 
@@ -131,6 +131,8 @@ class Splitter {
   readonly #passive = new Set<Member | undefined>();
   /** Daemons that have changed their state since the last promotion. */
   readonly #settled = new Set<Daemon>();
+  /** The kinds of the active's daemons that have started again since then, and had logged no end. */
+  readonly #restarted = new Set<Daemon['kind']>();
 
   /** NameNodes that run without HA. They enter the active state at every start. */
   readonly #standalone = new Set<Daemon>();
@@ -232,11 +234,16 @@ class Splitter {
     return isRecent && member.host === undefined && (member !== promotion.daemon.member || seen.at === promotion.at);
   }
 
+  /** If the active's host took ZooKeeper with it, the start of both its daemons is the first sign of the failure. */
+  #endsHostRestart(seen: Observation): boolean {
+    const { member, kind } = seen.daemon;
+    if (!isSilentRestart(seen) || this.#open !== undefined || !member || member !== this.#active) return false;
+    return this.#restarted.add(kind).size > 1;
+  }
+
   #isAlarm(seen: Observation): boolean {
     const { member } = seen.daemon;
-    // If the active's host took ZooKeeper with it, then its next start can be the first sign of the failure.
-    if (isSilentRestart(seen) && this.#open === undefined && member !== undefined && member === this.#active)
-      return true;
+    if (this.#endsHostRestart(seen)) return true;
     switch (seen.pattern.alarm) {
       case 'loss':
         if (seen.name === 'exited' && seen.values.status === '0') return false;
@@ -269,6 +276,7 @@ class Splitter {
     this.#open = undefined;
     this.#active = seen.daemon.member;
     this.#settled.clear();
+    this.#restarted.clear();
     this.#rejoined = undefined;
   }
 }

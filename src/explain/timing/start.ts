@@ -74,6 +74,7 @@ function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTime
       uncertaintyMs: null,
       note: 'Times count from the failed health check. The fault occurred up to one check interval earlier.',
     };
+  if (silence !== undefined && sessionTimeoutMs !== undefined) return startOfSilence(scene, silence, sessionTimeoutMs);
   return {
     at: silence === undefined ? symptom.at : beganAt(silence),
     uncertaintyMs: null,
