@@ -103,6 +103,9 @@ function cannotBeEarly(vote: Vote): boolean {
   return change === undefined || !spans(cause.daemon, effect.at) || !['active', 'unknown'].includes(change.standing);
 }
 
+const rejoins = ({ name, daemon, at }: Observation): boolean =>
+  name === 'healthy' && lastBefore(daemon.observations, at, named('election-quit')) !== undefined;
+
 /** Whether the effect cannot have taken this long. Even a lock that was not released expires with its session. */
 function cannotBeLate(vote: Vote): boolean {
   const [cause, effect] = [causeOf(vote), effectOf(vote)];
@@ -111,6 +114,8 @@ function cannotBeLate(vote: Vote): boolean {
   return (
     effect.at - cause.at > Math.max(LOOSE_MS, 2 * Number(session?.values.timeout ?? SESSION_TIMEOUT_MS)) &&
     (effect.standing !== 'unknown' || spans(effect.daemon, cause.at)) &&
-    !between(cause.daemon.observations, cause.at, effect.at).some(named('lock-won'))
+    !between(cause.daemon.observations, cause.at, effect.at).some(named('lock-won')) &&
+    // A ZKFC that has only just joined the election could not act any sooner.
+    !between(effect.daemon.observations, effect.at - LOOSE_MS, effect.at).some(rejoins)
   );
 }

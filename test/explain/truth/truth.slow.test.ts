@@ -77,6 +77,7 @@ test.each([
   ['a ZKFC whose log has ended does not show that ZooKeeper served', 339_157, 'intact'],
   ['a silent restart of the active is reported before any election', 30_076, 'intact'],
   ['a new leader that expires sessions on time has had a quorum', 37_597, 'intact'],
+  ['the election of a ZKFC that has just rejoined proves no clock offset', 67_603, 'intact'],
   ['a ZKFC that gave up a slow promotion has not lost the lock with its session', 679_793, 'intact'],
 ])('%s', async (_, seed, damage) => {
   const result = await evaluate(await recordSimulated(seed), damage);
