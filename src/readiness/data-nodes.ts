@@ -91,7 +91,8 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
 /** Until it is declared dead, a DataNode is given blocks that it cannot report. Its connection may be gone. */
 function unreportedBlockConcerns(cluster: Cluster): readonly Concern[] {
   const { active } = cluster;
-  if (active === undefined) return [];
+  // If too few remain, another finding says so.
+  if (active === undefined || cannotStoreNow(cluster, active)) return [];
   const cut = cluster
     .ofKind('datanode')
     .map((node) => (node.answers ? linkProblem(cluster, node, active, { isNew: true }) : undefined))
