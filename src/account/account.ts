@@ -192,6 +192,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
       return event.isRequest ? endRequested(account, event) : sessionEnded(account, event);
     case 'ZooKeeperSessionChanged': {
       if (event.to === 'disconnected') return withFacts(account, role, { disconnectedMs: atMs });
+      if (event.to === 'expired') return withFacts(account, role, { refusedSession: event.session });
       if (event.to !== 'connected') return account;
       const next = withFacts(account, role, { connectedMs: atMs, disconnectedMs: undefined });
       return sessionConnected(withLockKept(next, event), role, event.session, atMs);

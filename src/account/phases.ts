@@ -50,7 +50,11 @@ const EFFECTS: Partial<Record<SymptomKind, readonly SymptomKind[]>> = {
 /** Within one millisecond, the order of two processes' events is arbitrary, so a symptom can follow its own effect. */
 function followsItsEffect({ cause: { guessedFrom: first } }: Takeover, { of, handover, atMs }: Symptom): boolean {
   const effects = EFFECTS[handover ?? of] ?? [];
-  return first !== undefined && atMs <= first.atMs && effects.some((it) => it === first.of || it === first.handover);
+  return (
+    first !== undefined &&
+    atMs <= first.atMs + (first.leadMs ?? 0) &&
+    effects.some((it) => it === first.of || it === first.handover)
+  );
 }
 
 export function begin(account: Account, symptom: Symptom): Account {
@@ -99,11 +103,16 @@ export function lockGivenUp(account: Account, zkfc: string, atMs: number): Accou
   return withRunning(next, (running) => ({ ...endPhase(running, 'detect', atMs), leftHealthy: !hasFailedCheck }));
 }
 
+/** ZooKeeper refuses a session as soon as it is closing, which can be this long before the commit. */
+const CLOSING_MS = 50;
+
 /** The event also names the lock's session, which a probe may have failed to read. */
 export function lockLost(account: Account, zkfc: string, session: bigint, atMs: number): Account {
   const { lock, unlockedMs } = account;
   if (zkfc !== activeZkfcOf(account)) return account;
-  const begun = begin(account, { of: lock?.expiry ? 'session' : 'lock', text: `${zkfc} lost the lock`, atMs });
+  const symptom: Symptom = { of: lock?.expiry ? 'session' : 'lock', text: `${zkfc} lost the lock`, atMs };
+  const isClosing = symptom.of === 'lock' && factsOf(account, zkfc).refusedSession === session;
+  const begun = begin(account, isClosing ? { ...symptom, leadMs: CLOSING_MS } : symptom);
   // If a repeated promotion fails, the ZKFC closes its session before it reports that it has left the election.
   const isGivenUp =
     factsOf(account, zkfc).hasFailedCheck && !lock?.expiry && account.running?.setback?.step === 'promotion';

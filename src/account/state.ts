@@ -110,6 +110,8 @@ export interface RoleFacts {
   /** When a ZKFC last connected to ZooKeeper, and when it lost that connection. */
   readonly connectedMs?: number;
   readonly disconnectedMs?: number | undefined;
+  /** The last session of a ZKFC that it found expired. */
+  readonly refusedSession?: bigint | undefined;
   /** A ZKFC's latest fencing wait ended with a timeout. */
   readonly hasTimedOut?: boolean;
   /** A ZooKeeper server is looking for a leader. */

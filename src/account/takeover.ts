@@ -12,6 +12,8 @@ export interface Symptom {
   readonly handover?: 'cede' | 'demotion' | 'close' | 'acquisition';
   readonly text: string;
   readonly atMs: number;
+  /** The symptom that has produced it can be reported this much later. */
+  readonly leadMs?: number;
   /** Set if the symptom is itself a disturbance: the end of a process. */
   readonly disturbanceIds?: readonly number[];
 }
