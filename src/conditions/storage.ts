@@ -83,6 +83,12 @@ export const STORAGE = {
       'out-of-service': { remedies: ['Review dfs.hosts.exclude.'], keys: ['dfs.hosts.exclude'] },
     },
   },
+  'datanodes-partitioned': {
+    name: 'DataNodes cut off from each other',
+    consequence: 'A write through DataNodes that cannot reach each other waits for a timeout, and can fail.',
+    remedies: ["Check that the DataNodes can reach each other's data transfer port."],
+    keys: ['dfs.datanode.address'],
+  },
   'datanodes-unregistered': {
     name: 'DataNode not registered',
     consequence: '{namenode} may not know where some replicas are.',

@@ -50,6 +50,7 @@ export function dataNodeConcerns(cluster: Cluster, standby: RoleState): readonly
   return [
     ...riskOf('datanodes-unregistered', missing, { names: { namenode: standby.id } }),
     ...unreportedBlockConcerns(cluster),
+    ...pipelineConcerns(cluster),
     ...riskOf('datanodes-unregistered', frozen, { condition: 'jvm-pause' }),
   ];
 }
@@ -98,6 +99,18 @@ function unreportedBlockConcerns(cluster: Cluster): readonly Concern[] {
     .map((node) => (node.answers ? linkProblem(cluster, node, active, { isNew: true }) : undefined))
     .filter((link) => link?.level === 'failed');
   return riskOf('datanodes-unregistered', cut, { names: { namenode: active.id } });
+}
+
+/** No NameNode knows of a link that has failed between two DataNodes, so it goes on putting both in a pipeline. */
+function pipelineConcerns(cluster: Cluster): readonly Concern[] {
+  const nodes = cluster.ofKind('datanode').filter(({ answers }) => answers);
+  const links = nodes.flatMap((from, at) =>
+    nodes
+      .slice(at + 1)
+      .map((to) => linkProblem(cluster, from, to, { isNew: true }) ?? linkProblem(cluster, to, from, { isNew: true })),
+  );
+  const cut = links.filter((link) => link?.level === 'failed');
+  return riskOf('datanodes-unregistered', cut, { condition: 'datanodes-partitioned' });
 }
 
 /** One entry for each DataNode. Without a NameNode, only the DataNodes' own problems count. */

@@ -414,7 +414,9 @@ test.for([['net cut dn3 nn1'], ['net cut dn3 m1 --one-way'], ['net cut m1 dn2 --
   'a DataNode that `%s` keeps from the active is a risk',
   async ([step]) => {
     const cluster = await after([step]);
-    expect(await cluster.check()).toMatch(/^AT RISK: dn\d cannot reach nn1/);
+    const { verdict, findings } = await observe(cluster);
+    expect(verdict).toBe('at-risk');
+    expect(findings.map(({ summary }) => summary)).toContainEqual(expect.stringMatching(/^dn\d cannot reach nn1$/));
     expect(await followNext(cluster)).toMatchObject({ outcome: 'ready', trail: ['heal f1'] });
   },
 );
@@ -440,3 +442,15 @@ test.for([
     expect.objectContaining({ type: 'fault' }),
   );
 });
+
+test.for([['net cut dn1 dn2'], ['net cut dn3 dn1 --one-way'], ['net cut datanode datanode']])(
+  'a pipeline that `%s` breaks is a risk',
+  async ([step]) => {
+    const cluster = await after([step]);
+    expect(await observe(cluster)).toMatchObject({
+      verdict: 'at-risk',
+      findings: [{ consequence: expect.stringContaining('DataNodes that cannot reach each other') }],
+    });
+    expect(await followNext(cluster)).toMatchObject({ outcome: 'ready', trail: ['heal f1'] });
+  },
+);
