@@ -7,8 +7,8 @@ import { complaintsAboutSequence, runSequence } from './account-sequence.js';
 import { seedsOf, trialsOf } from './seeds.js';
 
 /**
- * Reports of the same millisecond, an end that is reported during the fence, probes that events overtake, and a ZKFC that
- * is refused before its session has ended.
+ * Reports of the same millisecond, an end that is reported during the fence, probes that events overtake, and a ZKFC
+ * that is refused before its session has ended.
  */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
