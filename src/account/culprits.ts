@@ -219,7 +219,7 @@ export function undetectedBy(account: Account): Some {
   return isSilent ? reasonsSince(account, NOW, (some) => isCutOff(account, zkfc, some)) : [];
 }
 
-/** What has cost the old active its lock, if its own fault ended within `detectMs` and would not have. */
+/** The faults that expired the old active's session, if its own fault ended before a health check could time out. */
 export function needlessExpiryOf(account: Account, detectMs: number): Some {
   const { running } = account;
   const { nameNode, zkfc } = pairsOf(account).find((pair) => pair.nameNode.id === account.active) ?? {};

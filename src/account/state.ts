@@ -102,7 +102,7 @@ export interface RoleFacts {
   readonly isUnanswered?: boolean;
   /** A ZKFC has asked its NameNode to become active since it took the lock. */
   readonly isPromoting?: boolean;
-  /** When the last timer of a ZKFC's request for a promotion under its present lock ended, unless another runs. */
+  /** When a ZKFC's latest `activation` timer ended in time. Undefined while its request is still pending. */
   readonly answeredMs?: number | undefined;
   /** A ZKFC has left the election. */
   readonly hasLeft?: boolean;

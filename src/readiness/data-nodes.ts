@@ -89,7 +89,7 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
   return riskOf('no-datanode', problems, { ...meaning, deciding });
 }
 
-/** Until it is declared dead, a DataNode is given blocks that it cannot report. Its connection may be gone. */
+/** A DataNode that is cut off from the active gets new blocks until it is declared dead, and cannot report them. */
 function unreportedBlockConcerns(cluster: Cluster): readonly Concern[] {
   const { active } = cluster;
   // If too few remain, another finding says so.

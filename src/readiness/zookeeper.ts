@@ -123,7 +123,7 @@ export class Ensemble {
     return riskOf('zookeeper-degraded', problems, { detail: marginText(this.#cluster, this.#voting, problems) });
   }
 
-  /** What each quorum would need repaired to elect a leader of its own. */
+  /** For each possible quorum, the causes that keep it from electing a leader. */
   #otherQuorums(): Need['members'] {
     const { voters, groups } = this.#voting;
     if (this.#cluster.faults.length === 0 || voters.length > MAX_COMBINED_VOTERS) return [];
