@@ -17,6 +17,8 @@ const TRIALS = [
   { limitMs: LIMIT_MS },
   // On a lossy link, a finding comes and goes.
   { limitMs: LIMIT_MS, mustLast: true },
+  // A promotion over a connection that is already open times out after 60 s. The repair ends the outage sooner.
+  { limitMs: 20_000, isRace: true },
 ];
 
 async function inCopy(seed, work, options = {}) {
@@ -80,12 +82,13 @@ async function survivesWrite(cluster, active) {
 }
 
 /** Roles that abort or are fenced are started in every experiment, unless they are named as causes themselves. */
-function experiment({ seed, finding, named, isFenceHidden, epoch, exited }, repaired, { limitMs, mustLast }) {
+function experiment({ seed, finding, named, isFenceHidden, epoch, exited, pastGap }, repaired, { limitMs, mustLast, isRace }) {
   const left = named.filter((cause) => !repaired.includes(cause)).map(({ target }) => target);
   const work = async (cluster, { active, roles, hasActiveLock }) => {
     // With a working fence from the start, the promotion may be over already. One that aborted has a new epoch too.
     const hasFailed = roles.some(({ kind, id, exit }) => kind === 'namenode' && exit && !exited.includes(id));
     if (finding.id === 'no-active' && writerEpochOf(roles) > epoch && !hasFailed) return undefined;
+    if (roles.some(({ id, exit }) => exit?.condition === 'edits-gap' && pastGap.includes(id))) return undefined;
     await repair(cluster, repaired);
     const running = roles.filter(({ state }) => state === 'running').map(({ id }) => id);
     const meanwhile = async ({ roles }) => {
@@ -112,7 +115,7 @@ function experiment({ seed, finding, named, isFenceHidden, epoch, exited }, repa
       (finding.id === 'no-active'
         ? writerEpochOf(now.roles) > epoch || (isElected(now) && (await survivesWrite(cluster, now.active)))
         : left.length === 0 || isSameTerm(now));
-    const last = await unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 ? LIMIT_MS : limitMs });
+    const last = await unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 && !isRace ? LIMIT_MS : limitMs });
     if (last !== undefined || !mustLast) return last;
     const hasLasted = await unless(cluster, (now) => !lacks(finding)(now), { limitMs });
     return hasLasted ? undefined : 'the finding came back';
@@ -125,7 +128,7 @@ async function judgeCauses(claim) {
   const { named } = claim;
   const results = new Map();
   const after = async (some, trial = TRIALS[0]) => {
-    const limit = some.length === named.length ? 'all' : trial.limitMs;
+    const limit = some.length === named.length && !trial.isRace ? 'all' : trial.limitMs;
     const key = [limit, trial.mustLast, ...named.map((cause) => some.includes(cause))].join();
     if (!results.has(key)) results.set(key, await experiment(claim, some, trial));
     return results.get(key);
@@ -201,6 +204,10 @@ export function causeTrial(seed) {
             named,
             isFenceHidden: hidesFence(now),
             epoch: writerEpochOf(now.roles),
+            // These have read the lost edits from the JournalNodes' memory. A copy with an earlier promotion differs.
+            pastGap: now.roles
+              .filter(({ txid = '-1', stored }) => Number(txid) >= Number(stored?.missingTxid))
+              .map(({ id }) => id),
             exited: now.roles.filter(({ exit }) => exit).map(({ id }) => id),
           }),
         );
