@@ -120,6 +120,14 @@ function showsDeathAfter({ daemon, at }: Observation, failure: Observation): boo
   return failure.values.ms === undefined && next !== undefined && named('started', 'image-loaded')(next);
 }
 
+/** Whether the NameNode and its ZKFC were both restarted before the request to become active had returned. */
+function isCutShort({ name, daemon, at }: Observation, { alarms }: Episode): boolean {
+  const request = alarms.findLast((it) => it.name === 'activating' && it.daemon.member === daemon.member);
+  const isRestarted = ({ observations }: Daemon, afterMs: number): boolean =>
+    firstFrom(observations, afterMs + 1)?.pattern.enters === 'starting';
+  return name === 'writing' && !!request && isRestarted(daemon, at) && isRestarted(request.daemon, request.at);
+}
+
 class Splitter {
   readonly episodes: Episode[] = [];
   #open: Episode | undefined;
@@ -270,7 +278,7 @@ class Splitter {
       this.#open = { alarms: [seen], active: this.#active, aftermath: [] };
       this.episodes.push(this.#open);
     }
-    if (seen.pattern.enters !== 'active' || isAfterQuitting(seen)) return;
+    if (seen.pattern.enters !== 'active' || isAfterQuitting(seen) || isCutShort(seen, this.#open)) return;
     this.#open.promotion = seen;
     this.#closed = this.#open;
     this.#open = undefined;

@@ -54,12 +54,13 @@ function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTime
   const waits = marks
     .filter(named('pause', 'full-gc', 'slow-groups', 'lock-held', 'health-failed', 'quorum-timeout', 'journal-waiting'))
     .filter((seen) => lengthMs(seen) > 0);
-  if (waits.length > 0) {
-    const at = Math.min(...waits.map(beganAt));
+  const [first] = waits.toSorted((a, b) => beganAt(a) - beganAt(b));
+  if (first !== undefined) {
+    const at = beganAt(first);
     // Unlike a health check, an edit can come at any time after the fault.
     const isEdit = waits.every((seen) => beganAt(seen) > at + CHECK_INTERVAL_MS || isJournalWait(seen));
     if (isEdit) return { at, uncertaintyMs: null, note: FIRST_EDIT };
-    return mayHaveWokenAt(scene, at)
+    return mayFollowFreeze(scene, first)
       ? { at, uncertaintyMs: null, note: FIRST_SYMPTOM }
       : { at, uncertaintyMs: CHECK_INTERVAL_MS };
   }
@@ -82,11 +83,17 @@ function startOfTrigger(scene: Scene, cited: readonly Observation[], sessionTime
   };
 }
 
-/** A frozen ZKFC checks nothing. When it wakes up, it reports how long it has received nothing from ZooKeeper. */
-const mayHaveWokenAt = (scene: Scene, atMs: number): boolean =>
-  oldDaemon(scene, 'zkfc')?.observations.some(
-    ({ name, at }) => name === 'session-silent' && Math.abs(at - atMs) <= CHECK_INTERVAL_MS,
-  ) === true;
+/**
+ * A frozen ZKFC checks nothing, and logs the timeout of a pending check late. When it wakes up, it reports how long it
+ * has received nothing from ZooKeeper.
+ */
+function mayFollowFreeze(scene: Scene, wait: Observation): boolean {
+  const silences = oldDaemon(scene, 'zkfc')?.observations.filter(named('session-silent')) ?? [];
+  return silences.some((silence) => {
+    const fromMs = wait.name === 'health-failed' ? beganAt(silence) : silence.at - CHECK_INTERVAL_MS;
+    return fromMs <= beganAt(wait) && beganAt(wait) <= silence.at + CHECK_INTERVAL_MS;
+  });
+}
 
 /** A frozen server expires a session only when it wakes up. Another ZKFC then returns from a long disconnection. */
 function outageUntil({ daemons, from }: Scene, expiryMs: number, timeoutMs: number): Observation | undefined {

@@ -316,3 +316,22 @@ describe('a request to become active that fails after the NameNode has taken ove
     expect(headlineOf(explanation)).toMatch(isTakeover ? /^FAILOVER / : /^NO FAILOVER /);
   });
 });
+
+describe('a request to become active that has no result in the log of the ZKFC', () => {
+  const RESTART = at(200, 'namenode.NameNode: STARTUP_MSG:\nSTARTUP_MSG: Starting NameNode');
+  const ZKFC_RESTART = at(200, `tools.DFSZKFailoverController: Failover controller configured for NameNode ${ELM}`);
+  const ROLL = nn(150, 'Roll Edit Log from 192.0.2.1');
+
+  test.each([
+    ['is no takeover if both daemons start again', [ZKFC_RESTART], [RESTART], false],
+    ['is a takeover if only the ZKFC starts again', [ZKFC_RESTART], [], true],
+    ['is a takeover if the NameNode has served before both start again', [ZKFC_RESTART], [ROLL, RESTART], true],
+    ["is a takeover if the ZKFC's log has nothing more", [], [RESTART], true],
+  ])('%s', async (_, laterZkfc, laterNameNode, isTakeover) => {
+    const explanation = await report(SERVING, DEATH, {
+      zkfc2: [won(101), at(101.5, `ha.ZKFailoverController: Trying to make ${ELM} active...`), laterZkfc].flat(),
+      nn2: [promotion(102), laterNameNode].flat(),
+    });
+    expect(headlineOf(explanation)).toMatch(isTakeover ? /^FAILOVER / : /^NO FAILOVER /);
+  });
+});
