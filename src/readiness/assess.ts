@@ -4,6 +4,7 @@ import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-s
 import { activeConcerns, noActive, twoActives } from './active.js';
 import { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition } from './conditions.js';
+import { writePathConcerns } from './data-nodes.js';
 import { settingConcerns } from './differing-settings.js';
 import { isOfStorage } from './groups.js';
 import { journalConcerns } from './journal.js';
@@ -175,6 +176,7 @@ function assessService(cluster: Cluster): { concerns: readonly Concern[]; succes
       ...kerberosConcerns(cluster),
       ...role,
       ...obstacles,
+      ...writePathConcerns(cluster),
       ...storage,
       ...(hasHa ? modeConcerns(cluster).map(marked) : []),
       ...settingConcerns(cluster),

@@ -49,8 +49,6 @@ export function dataNodeConcerns(cluster: Cluster, standby: RoleState): readonly
   const frozen = nodes.map((node) => (node.state === 'paused' ? processProblem(cluster, node) : undefined));
   return [
     ...riskOf('datanodes-unregistered', missing, { names: { namenode: standby.id } }),
-    ...unreportedBlockConcerns(cluster),
-    ...pipelineConcerns(cluster),
     ...riskOf('datanodes-unregistered', frozen, { condition: 'jvm-pause' }),
   ];
 }
@@ -88,6 +86,12 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
   if (deciding?.level !== 'failed' || !standbys.some(hasDataNodes)) return [];
   return riskOf('no-datanode', problems, { ...meaning, deciding });
 }
+
+/** The failed links that make writes fail whatever the standbys' state is. */
+export const writePathConcerns = (cluster: Cluster): readonly Concern[] => [
+  ...unreportedBlockConcerns(cluster),
+  ...pipelineConcerns(cluster),
+];
 
 /** A DataNode that is cut off from the active gets new blocks until it is declared dead, and cannot report them. */
 function unreportedBlockConcerns(cluster: Cluster): readonly Concern[] {

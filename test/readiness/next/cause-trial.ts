@@ -82,7 +82,11 @@ async function survivesWrite(cluster, active) {
 }
 
 /** Roles that abort or are fenced are started in every experiment, unless they are named as causes themselves. */
-function experiment({ seed, finding, named, isFenceHidden, epoch, exited, pastGap }, repaired, { limitMs, mustLast, isRace }) {
+function experiment(
+  { seed, finding, named, isFenceHidden, epoch, exited, pastGap },
+  repaired,
+  { limitMs, mustLast, isRace },
+) {
   const left = named.filter((cause) => !repaired.includes(cause)).map(({ target }) => target);
   const work = async (cluster, { active, roles, hasActiveLock }) => {
     // With a working fence from the start, the promotion may be over already. One that aborted has a new epoch too.
@@ -115,7 +119,10 @@ function experiment({ seed, finding, named, isFenceHidden, epoch, exited, pastGa
       (finding.id === 'no-active'
         ? writerEpochOf(now.roles) > epoch || (isElected(now) && (await survivesWrite(cluster, now.active)))
         : left.length === 0 || isSameTerm(now));
-    const last = await unless(cluster, isGone, { meanwhile, limitMs: left.length === 0 && !isRace ? LIMIT_MS : limitMs });
+    const last = await unless(cluster, isGone, {
+      meanwhile,
+      limitMs: left.length === 0 && !isRace ? LIMIT_MS : limitMs,
+    });
     if (last !== undefined || !mustLast) return last;
     const hasLasted = await unless(cluster, (now) => !lacks(finding)(now), { limitMs });
     return hasLasted ? undefined : 'the finding came back';
