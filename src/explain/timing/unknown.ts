@@ -59,8 +59,9 @@ const mayBeCutOff = (scene: Scene, detect: EndedPhase | undefined): boolean =>
 
 const showsCutOff = (scene: Scene): boolean => either(heardNoOtherHost, hostUnreachable)(scene) !== undefined;
 
+/** A release that no record shows counts as part of the election. */
 const isReleaseLate = (phases: readonly EndedPhase[]): boolean =>
-  phases.some(({ phase, beganMs, endedMs }) => phase === 'expire' && endedMs - beganMs > COMMIT_MS);
+  phases.some(({ phase, beganMs, endedMs }) => ['expire', 'elect'].includes(phase) && endedMs - beganMs > COMMIT_MS);
 
 /** The ZKFC that left the election was not that of the last active NameNode, or its elector was still blocked. */
 function isLeavingInDoubt({ all, from, episode }: Scene, ends: Ends): boolean {
