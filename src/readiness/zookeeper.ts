@@ -165,11 +165,18 @@ export class Ensemble {
     );
   }
 
-  /** Votes use connections that stay open and have no timeout, so a fault of those can prevent every election. */
+  /**
+   * Votes use connections that stay open and have no timeout, so a fault of those can prevent every election. They also
+   * ignore reachability, so `server` can win again and again although `leader` cannot connect to it.
+   */
   #electionProblem(server: RoleState, leader: RoleState): Problem | undefined {
     const problem = electionProblem(server, leader);
     if (problem?.level !== 'failed' || isLeading(leader)) return problem;
-    const link = linkProblem(this.#cluster, server, leader, { ports: this.#cluster.portsOf(leader).slice(1) });
+    const cluster = this.#cluster;
+    const link = worstOf(
+      linkProblem(cluster, server, leader, { ports: cluster.portsOf(leader).slice(1) }),
+      linkProblem(cluster, leader, server, { ports: cluster.portsOf(server).slice(1), isNew: true }),
+    );
     if (link === undefined || isUsable(link)) return problem;
     return { ...problem, evidence: `${problem.evidence} ${link.evidence}`, remedy: link.remedy };
   }

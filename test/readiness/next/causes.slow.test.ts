@@ -12,7 +12,9 @@ async function after(steps, settings = {}, shape = {}) {
   const setUp = steps[0] === SET_UP[0] ? 'nothing' : 'active';
   const cluster = await openCluster(1, { ...DEFAULT_SHAPE, profile: 'fast', settings, ...shape }, setUp);
   onTestFinished(() => cluster.arena.close());
-  await perform(cluster, steps);
+  const halab = async (step) =>
+    expect((await cluster.halab(step)).stderr, step).not.toMatch(/unknown (option|command)/i);
+  await perform({ ...cluster, halab }, steps);
   const check = async (flags = '') => (await cluster.halab(`check${flags}`)).stdout.replace(/\n {15}(?!halab )/g, ' ');
   const rowOf = async (id) => roleRows(await cluster.run(() => cluster.arena.observe())).find((row) => row.id === id);
   return { ...cluster, check, rowOf };
@@ -454,3 +456,20 @@ test.for([['net cut dn1 dn2'], ['net cut dn3 dn1 --one-way'], ['net cut datanode
     expect(await followNext(cluster)).toMatchObject({ outcome: 'ready', trail: ['heal f1'] });
   },
 );
+
+test.for([['kill nn2'], ['pause nn2'], ['stop nn2']])(
+  'a broken pipeline is also reported after `%s`',
+  async ([step]) => {
+    const { findings } = await observe(await after(['net cut dn1 dn2', step]));
+    expect(findings.map(({ summary }) => summary)).toContain('dn1 cannot reach dn2');
+  },
+);
+
+test.for([
+  ['net refuse zk2 --from zk1', 'kill zk3'],
+  ['net refuse zk3 --from zk1', 'kill zk2'],
+  ['net refuse zk3 --from zk2', 'kill zk1'],
+])('after `%s`, an election can be won by a server that has no followers', async ([fault, kill]) => {
+  const cluster = await after([fault, kill]);
+  expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
+});
