@@ -114,14 +114,23 @@ export function abortCulprits(account: Account, role: Member, sinceMs: number): 
   return role.kind === 'namenode' ? journalCulprits(account, role, sinceMs) : [];
 }
 
+/** What kept a fit ZKFC from reaching a ZooKeeper server when another one took the lock. */
+function connectionCulprits(account: Account, pair: Pair, electedMs: number): Some {
+  const { connectedMs = -Infinity, disconnectedMs } = factsOf(account, pair.zkfc.id);
+  const wasConnected = disconnectedMs === undefined ? connectedMs <= electedMs : disconnectedMs > electedMs;
+  const faults = since(account, electedMs).filter(({ atMs }) => atMs <= electedMs);
+  if (wasConnected || isUnfit(account, pair, faults)) return [];
+  return faults.filter((each) => affectsPath(each, pair.zkfc, membersOf(account, 'zookeeper')));
+}
+
 /** A NameNode that took over soon after its start is in safe mode. Another one would not have been. */
 function safeModeCulprits(account: Account, nameNode: Member): Some {
   const { safeModeMs = NOW, isKeptSafe } = factsOf(account, nameNode.id);
   if (isKeptSafe) return [];
   const { beganMs = NOW, from, cause, phases } = account.last ?? {};
   // Another NameNode's fault does not count if that NameNode had recovered before the lock became free.
-  const freeMs = phases?.find(({ phase }) => phase === 'elect')?.beganMs ?? beganMs;
-  const unfitMs = Math.max(beganMs, freeMs - AFTERMATH_MS);
+  const election = phases?.find(({ phase }) => phase === 'elect');
+  const unfitMs = Math.max(beganMs, (election?.beganMs ?? beganMs) - AFTERMATH_MS);
   const isCounting = account.timers.some(({ role, timer }) => role === nameNode.id && timer === 'safe-mode');
   const isMissing: Test = (some) => membersOf(account, 'datanode').some((node) => !reaches(some, nameNode, node));
   const others = pairsOf(account).filter((pair) => pair.nameNode !== nameNode);
@@ -141,20 +150,29 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
     ...(journal.length > 0 ? journal : restart),
     ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
     ...others.flatMap((pair) => reasonsSince(account, unfitMs, (some) => isUnfit(account, pair, some.filter(isOwn)))),
+    ...others.flatMap((pair) => (election === undefined ? [] : connectionCulprits(account, pair, election.endedMs))),
     // The fault for which another one lost the role may have ended before that.
     ...(cause !== undefined && from !== nameNode.id ? partsOf(account, cause) : []),
   ];
 }
 
-/** The lock is free. If a ZKFC could take it, only ZooKeeper is awaited. Otherwise any NameNode would do. */
-function electionCulprits(account: Account, sinceMs: number): Some {
+/**
+ * The lock is free. If a ZKFC could take it, ZooKeeper is awaited, or a standby whose ZKFC would not be delayed.
+ * Otherwise any NameNode would do.
+ */
+function electionCulprits(account: Account, { beganMs: sinceMs, from }: Takeover): Some {
   const pairs = pairsOf(account);
+  const servers = membersOf(account, 'zookeeper');
   const faults = inForce(account);
   const isHealthy = (pair: Pair): boolean =>
     !factsOf(account, pair.zkfc.id).hasFailedCheck && !isUnhealthy(pair, faults);
   const ready = pairs.filter((pair) => isHealthy(pair) && !isCutOff(account, pair.zkfc, faults));
   const found = ready.flatMap(({ zkfc }) => zooKeeperCulprits(account, zkfc, sinceMs));
-  if (found.length > 0) return found;
+  const quicker = pairs.filter(
+    ({ nameNode, zkfc }) => nameNode.id !== from && !found.some((each) => affectsPath(each, zkfc, servers)),
+  );
+  if (found.length > 0)
+    return [...found, ...quicker.flatMap((pair) => faults.filter((each) => isUnhealthy(pair, [each])))];
   return pairs.flatMap((pair) =>
     isHealthy(pair)
       ? zooKeeperCulprits(account, pair.zkfc, sinceMs)
@@ -264,7 +282,7 @@ export function stepCulprits(account: Account, { takeover, phase }: Progress): S
   const chosen = memberOf(account, to);
   if (!account.isAutomatic) return chosen === undefined ? [] : journalCulprits(account, chosen, beganMs);
   const holder = pairsOf(account).find(({ zkfc }) => zkfc.id === account.lock?.zkfc);
-  if (holder === undefined) return electionCulprits(account, beganMs);
+  if (holder === undefined) return electionCulprits(account, takeover);
   const silentMs = lockSilentSince(account);
   if (silentMs !== undefined) return silenceCulprits(account, holder, silentMs, takeover);
   if (factsOf(account, holder.zkfc.id).hasLeft) return zooKeeperCulprits(account, holder.zkfc, beganMs);

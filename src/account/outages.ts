@@ -6,7 +6,7 @@ import type { Culprit, Outage } from './outage.js';
 import { inForce, SAME_COMMAND_MS, since } from './reach.js';
 import { activeZkfcOf, factsOf, memberOf, partsOf, type Account, type Disturbance } from './state.js';
 import { withParts, type Cause } from './takeover.js';
-import { slowersOf, stallOf, type Stall } from './write-path.js';
+import { delaysAnswer, slowersOf, stallOf, type Stall } from './write-path.js';
 
 export interface Outages {
   /** Oldest first. */
@@ -136,8 +136,11 @@ function followed(open: Open, account: Account, stall: Stall | undefined, atMs: 
 }
 
 /** Whether events show that no write can be durable. Hadoop then acknowledges a repeated mkdirs from memory. */
-export function isFromMemory({ open }: Outages, atMs: number, by = open?.from): boolean {
+export function isFromMemory({ open }: Outages, account: Account, atMs: number, by = open?.from): boolean {
   if (open === undefined || open.isSlow || open.takeovers.length > 0) return false;
+  const active = memberOf(account, open.from);
+  if (active && since(account, open.beganMs).some((each) => each.kind === 'fault' && delaysAnswer(each, active)))
+    return false;
   // The first write of the next active can be dated before its promotion.
   return by === open.from && atMs - open.beganMs > IN_FLIGHT_MS;
 }

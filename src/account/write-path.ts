@@ -52,9 +52,13 @@ export const lacksJournal = (account: Account, nameNode: Member, some: readonly 
 export const hasImpairedJournal = (account: Account, nameNode: Member, some: readonly Disturbance[]): boolean =>
   !hasJournal(account, (node) => !some.some((each) => affectsPath(each, nameNode, [node])));
 
+/** Whether it can delay the answer to a write that the JournalNodes already have. */
+export const delaysAnswer = (disturbance: Disturbance, nameNode: Member): boolean =>
+  affectsRole(disturbance, nameNode) || affectsLink(disturbance, CLIENT, nameNode);
+
 /** The faults that can make a write slow. */
 export function slowersOf(account: Account, nameNode: Member, among: readonly Disturbance[]): readonly Disturbance[] {
-  const own = among.filter((each) => affectsRole(each, nameNode) || affectsLink(each, CLIENT, nameNode));
+  const own = among.filter((each) => delaysAnswer(each, nameNode));
   return [...own, ...reasonsFor(among, (some) => hasImpairedJournal(account, nameNode, some))];
 }
 

@@ -68,6 +68,11 @@ test.each([
     during(0, 9000, cut('nn1', 'jn1 jn2')),
   ],
   [
+    'a write that a slow disk has delayed until after a cut',
+    ['0+9050 nn1: link cut: nn1 ↔ jn1, jn2'],
+    [acks(-30, 2000, 9050), during(0, 9000, cut('nn1', 'jn1 jn2')), during(-9, 3000, the.slowDisk('nn1'))],
+  ],
+  [
     'a silent active that acknowledges writes',
     [],
     silent('nn1'),
@@ -83,6 +88,7 @@ const LOST_LEADER = [
   [paused(0, 'zk3'), killed(100, 'nn1'), the.unanswered(110), the.left(110), the.looking(10_000, 'zk1', 'zk2')],
   [the.elected(10_200, 'zk2', 'zk1'), the.expired(21_000, 'zk2'), takeover(21_010)],
 ];
+const disconnected = (wallMs, role) => event(wallMs, role, 'ZooKeeperSessionChanged', { to: 'disconnected' });
 const SLOW_PROMOTION = [
   [the.injected(-9, the.link('delay', 'nn2', 'jn1 jn2', { delayMs: 300 })), VACANT, locked(20), activating(70)],
   [the.waiting(70, 'zkfc2', the.ACTIVATION), promotion(13_000).slice(1)],
@@ -165,6 +171,16 @@ test.each([
     'a standby that has recovered long before the lock becomes free',
     { 'm1 killed': ['expire', 90] },
     [BACK_IN_SAFE_MODE, during(-9, 20_000, cut('zkfc2', 'nn2'))],
+  ],
+  [
+    'a frozen server that keeps the other ZKFC from the election',
+    { 'm1 killed': ['expire', 90], 'zk1 paused': ['serve', 25] },
+    [BACK_IN_SAFE_MODE, frozen(64_000, 66_000, 'zk1'), disconnected(64_500, 'zkfc2')],
+  ],
+  [
+    'a frozen server that the other ZKFC does not use',
+    { 'm1 killed': ['expire', 90] },
+    [BACK_IN_SAFE_MODE, frozen(65_005, 66_000, 'zk1')],
   ],
   ['faults beside the path', {}, killed(-900, 'jn3'), paused(-900, 'zk1'), killed(-900, 'dn2'), the.FAILED_OVER],
   [

@@ -28,7 +28,7 @@ const SLOW_MS = 50;
 const KEPT_STALLS = 32;
 
 export function withAcks(service: Service, { fromMs, toMs }: Tally, operation: OperationFact | undefined): Service {
-  if (isFromMemory(service.outages, fromMs, operation?.by)) return service;
+  if (isFromMemory(service.outages, service.account, fromMs, operation?.by)) return service;
   const { account: before, acks = { firstMs: fromMs, lastMs: fromMs, stalls: [] } } = service;
   const ms = Math.min(fromMs - acks.lastMs, operation?.tookMs || Infinity);
   const stalls = ms > SLOW_MS ? [...acks.stalls, { endedMs: fromMs, ms }].slice(-KEPT_STALLS) : acks.stalls;
