@@ -41,11 +41,11 @@ export function isReleaseShown(scene: Scene, ends: Ends): boolean {
   return wasAway && !since.some(isEnsembleTrouble);
 }
 
-/** A ZKFC that only regains its connection may have lost it to the same fault that held up the commit. */
+/** A ZKFC may have lost its connection, and with it its session, to the same fault that held up the commit. */
 const isReturn = ({ name, daemon, at }: Observation): boolean =>
   name === 'healthy' ||
   (name === 'connected' &&
-    lastBefore(daemon.observations, at, named('connected', 'disconnected', 'session-closed'))?.name !== 'disconnected');
+    lastBefore(daemon.observations, at, named('connected', 'disconnected'))?.name !== 'disconnected');
 
 /**
  * Leaving the election ends the detection only if the ZKFC can reach ZooKeeper. If the lock was released late all the
