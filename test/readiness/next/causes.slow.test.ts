@@ -467,9 +467,10 @@ test.for([['kill nn2'], ['pause nn2'], ['stop nn2']])(
 
 test.for([
   ['net refuse zk2 --from zk1', 'kill zk3'],
-  ['net refuse zk3 --from zk1', 'kill zk2'],
-  ['net refuse zk3 --from zk2', 'kill zk1'],
-])('after `%s`, an election can be won by a server that has no followers', async ([fault, kill]) => {
+  ['net refuse m2 --from m1', 'kill zk3'],
+  ['net refuse zk2 --from zk1', 'kill m3'],
+])('after `%s` and `%s`, the link that keeps followers from the winner comes first', async ([fault, kill]) => {
   const cluster = await after([fault, kill]);
-  expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
+  const { outcome, trail } = await followNext(cluster);
+  expect([outcome, trail[0]]).toEqual(['ready', 'heal f1']);
 });
