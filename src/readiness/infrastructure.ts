@@ -237,6 +237,8 @@ function diskCondition({ kind }: RoleState, isFull: boolean): ObservableRef | un
 }
 
 export function diskProblem(cluster: Cluster, role: RoleState, timeoutMs: number): Problem | undefined {
+  // A ZKFC has no storage.
+  if (role.kind === 'zkfc') return undefined;
   const stateUnder = (faults: readonly FaultInForce[]): ReturnType<typeof diskState> =>
     diskState(faults, placeOf(role));
   const latencyMs = (faults: readonly FaultInForce[]): number =>

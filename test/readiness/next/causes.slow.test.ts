@@ -474,3 +474,11 @@ test.for([
   const { outcome, trail } = await followNext(cluster);
   expect([outcome, trail[0]]).toEqual(['ready', 'heal f1']);
 });
+
+test.for([['disk full zkfc2'], ['disk readonly zkfc2'], ['disk full zkfc']])(
+  'after `%s`, a ZKFC that is down only needs a start',
+  async ([fault]) => {
+    const { next } = await observe(await after(['kill zkfc2', fault]));
+    expect(next.command).toBe('start zkfc2');
+  },
+);
