@@ -10,6 +10,8 @@ const STEP_MS = 150;
 const CLIENT_LAG_MS = 4000 + 2 * WRITE_EVERY_MS;
 /** After a single fault: one health check interval, or half a ZooKeeper tick, and the ordinary work. */
 const UNEXPLAINED_MS = 1500;
+/** The longest time that a packet takes on a healthy simulated link. */
+export const TRANSIT_MS = 8.4;
 
 const between = (facts, fromMs, toMs) => facts.filter(({ atMs }) => atMs >= fromMs - 1 && atMs <= toMs + 1);
 const zkfcOf = (nameNode) => nameNode.replace('nn', 'zkfc');
@@ -58,10 +60,12 @@ function* checkPhases({ truth }, { from, times }, spans, promotion) {
       (phase === 'detect'
         ? detectionsOf(truth, from, beganMs)
         : truth.logs.filter(({ text }) => MARKERS[phase].test(text)));
-    // After a reconnection, the old holder logs these steps again for the lock that it still has.
+    // After a reconnection, the old holder logs these steps again for the lock that it still has. An answer that left
+    // its server before the release can arrive after it.
     const [unlock] = phase === 'elect' || phase === 'fence' ? between(truth.unlocks, beganMs, toMs) : [];
-    const first = between(marks, beganMs, Infinity).find(({ atMs }) => atMs >= (unlock?.atMs ?? -Infinity));
-    const offMs = first?.atMs - toMs;
+    const [first, second] = between(marks, beganMs, Infinity).filter(({ atMs }) => atMs >= (unlock?.atMs ?? -Infinity));
+    const isStale = first?.role === zkfcOf(from) && first.atMs - unlock?.atMs <= TRANSIT_MS && first.atMs < toMs - 1;
+    const offMs = (isStale ? second : first)?.atMs - toMs;
     if (!(Math.abs(offMs) <= (phase === 'expire' || phase === 'recover' ? slackMs : 1)))
       yield `phases: ${phase} really ended ${Math.round(offMs)} ms later`;
   }

@@ -4,6 +4,7 @@ import { outagesOf } from '../../../src/dashboard/history/outages.js';
 import { explain } from '../../../src/api/explain.js';
 import { mappedRoles } from '../../../src/base/cluster-map.js';
 import { simulatedLogs } from '../../explain/truth/record.mjs';
+import { TRANSIT_MS } from '../account-judge.js';
 import { gapsOf } from './judge.js';
 import { historiesOf, runOutages, takeoversOf } from './run.js';
 
@@ -18,8 +19,6 @@ const TOLERANCES_MS = {
 };
 /** How long after a short cut TCP delivers what it has held up. */
 const RETRANSMISSION_MS = 5000;
-/** The longest time that a packet takes on a healthy simulated link. */
-const TRANSIT_MS = 8.4;
 /** Logs do not show a client's first write. */
 const LOGGED = PHASES.filter((phase) => phase !== 'serve');
 
