@@ -63,8 +63,10 @@ export function charged<T extends Outage & Charges>(outage: T, origins: Origins,
     ? [...reasons.filter(({ kind }) => kind === 'down'), ...needlessExpiryOf(account, detectMsOf(account))]
     : [];
   const blockers = [...new Set([...outage.blockers, ...reasons.map(({ text }) => text)])];
-  const direct = decisive(account, traced(origins, [...culpritsOf(account, progress, reasons), ...own]));
-  const faults = direct.flatMap((each) => partsOf(account, each));
+  const found = [...culpritsOf(account, progress, reasons), ...own];
+  const direct = decisive(account, traced(origins, found));
+  // A role whose loss has only caused an abort need not start again.
+  const faults = found.filter(({ text }) => direct.some((each) => each.text === text));
   const current = [...direct, ...without(traced(origins, startBlockersOf(account, faults)), direct)];
   const isRetrying = account.lock === undefined && account.timers.some(({ timer }) => timer === 'rejoin-election');
   const awaited = isRetrying ? [...current, ...without(outage.attempted, current)] : current;

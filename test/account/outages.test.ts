@@ -182,6 +182,18 @@ test.each([
     { 'm1 killed': ['expire', 90] },
     [BACK_IN_SAFE_MODE, frozen(65_005, 66_000, 'zk1')],
   ],
+  [
+    'a full disk that keeps a JournalNode down which is no longer needed',
+    { 'nn1 killed': ['recover', 30], 'jn2 killed': ['recover', 30], 'jn3 killed': ['recover', 30] },
+    [killed(-9, 'jn2'), killed(-9, 'jn3'), the.injected(-5, the.disk('fullDisk', 'jn2')), VACANT, locked(20)],
+    [
+      activating(70),
+      the.aborted(100, 'nn2'),
+      event(110, 'zk3', 'EphemeralsDeleted', { session: 8n }),
+      the.started(200, 'jn3'),
+    ],
+    [the.aborted(200, 'jn2'), the.started(30_000, 'nn1'), takeover(30_100, 1, 9n)],
+  ],
   ['faults beside the path', {}, killed(-900, 'jn3'), paused(-900, 'zk1'), killed(-900, 'dn2'), the.FAILED_OVER],
   [
     'faults of a failover that was not needed',
