@@ -24,6 +24,8 @@ export class Pace {
   readonly #resting = new Set<() => void>();
   #pausing = 0;
   #stirredMs = -Infinity;
+  /** When the latest pause began, on the wall clock. */
+  #pausedMs = -Infinity;
 
   constructor(clock: Clock, options: PaceOptions) {
     this.#clock = clock;
@@ -41,10 +43,13 @@ export class Pace {
     const { lanes, pauseMs, calmMs = pauseMs } = this.#options;
     const waitMs = Math.max(pauseMs, Math.min(calmMs, PART * (this.#clock.nowMs() - this.#stirredMs)));
     if (served) this.#pausing++;
+    this.#pausedMs = this.#clock.wallMs();
     return new Promise((resolve) => {
       const goOn = (): void => {
         timer.cancel();
-        if (this.#resting.delete(goOn) && this.#pausing === lanes) this.restedMs.push(this.#clock.wallMs());
+        const atMs = this.#clock.wallMs();
+        // A rest that ends in the millisecond of the last write would seem to cover the wait for that write.
+        if (this.#resting.delete(goOn) && this.#pausing === lanes && atMs > this.#pausedMs) this.restedMs.push(atMs);
         if (served) this.#pausing--;
         resolve();
       };

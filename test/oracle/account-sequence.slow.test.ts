@@ -8,11 +8,12 @@ import { seedsOf, trialsOf } from './seeds.js';
 
 /**
  * Reports of the same millisecond, an end that is reported during the fence, probes that events overtake, a ZKFC
- * that is refused before its session has ended, and one that reconnects as it ends.
+ * that is refused before its session has ended, one that reconnects as it ends, and a step that wakes the writer just
+ * after its longest wait.
  */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
-  : [11, 15, 25, 360330, 417699, 530020, 763491, 791589, 870196, 880014, 880082, 880220];
+  : [11, 15, 25, 360330, 417699, 530020, 763491, 791589, 870196, 880014, 880082, 880220, 950964];
 const seeds = [...seedsOf(1, 5), ...HARD_SEEDS];
 
 const trials = trialsOf(async (seed) => {
