@@ -56,6 +56,10 @@ export interface StoredData {
   readonly hasCorruptImage?: boolean;
   /** NameNode: the first transaction after its image that no JournalNode has, although they have later ones. */
   readonly missingTxid?: string;
+  /** NameNode that has aborted at a gap: the JournalNodes together now store every transaction after its image. */
+  readonly hasAllEdits?: boolean;
+  /** NameNode: the JournalNodes that have the only copy of a transaction after its image. */
+  readonly soleHolders?: readonly string[];
   /** ZooKeeper server: it has no snapshot and no transaction log. */
   readonly isEmpty?: boolean;
 }

@@ -52,7 +52,7 @@ function byFaults(
 }
 
 export const lacksEdits = ({ exit, stored }: RoleState): boolean =>
-  exit?.condition === 'edits-gap' || stored?.missingTxid !== undefined;
+  (exit?.condition === 'edits-gap' && !stored?.hasAllEdits) || stored?.missingTxid !== undefined;
 
 function restartOf(cluster: Cluster, role: RoleState): Repair {
   const { id, host, state } = role;
@@ -87,12 +87,15 @@ function restartOf(cluster: Cluster, role: RoleState): Repair {
   return act(`${nextStep} Then start ${id}, which cannot log in until that is done.`, command);
 }
 
-/** What would make a role exit at its start, or abort again: its disk, DNS, or the quorum it needs. */
+/** What would make a role exit at its start, or abort again: its disk, DNS, or the servers it needs. */
 export function startObstacle(cluster: Cluster, role: RoleState): Pick<Problem, 'evidence' | 'remedy'> | undefined {
   const journalNodes = role.kind === 'namenode' ? cluster.ofKind('journalnode') : [];
   const own = worstOf(
     diskProblem(cluster, role, Infinity),
     ...journalNodes.map((it) => nameProblem(cluster, role, it)),
+    ...journalNodes
+      .filter(({ id }) => role.stored?.soleHolders?.includes(id))
+      .flatMap((it) => [processProblem(cluster, it), linkProblem(cluster, role, it, { isNew: true })]),
   );
   // A DataNode that is running may not need to sync, but one that starts does.
   if (own?.level === 'failed' || (role.kind === 'datanode' && own?.level === 'unknown')) return own;

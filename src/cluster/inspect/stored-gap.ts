@@ -1,5 +1,5 @@
 /** Finds edits that a NameNode needs at its start and that no JournalNode stores in a readable form. */
-import { parseEditsName } from '../../journal/names.js';
+import { parseEditsName, type EditsName } from '../../journal/names.js';
 import type { StoredData } from '../../observe/cluster-state.js';
 import type { RoleStorage } from '../../observe/stored-data.js';
 import { SegmentScanner } from '../../wire/edits/segment/scan.js';
@@ -14,12 +14,47 @@ export function addGaps(stored: Map<string, StoredData>, storages: readonly Role
       ({ role }) => role.kind === 'journalnode' && stored.get(role.id)?.namespaceId === own.namespaceId,
     );
     const names = namesOf(storage);
-    const missingTxid = firstMissingTxid(names, journals.flatMap(namesOf)) ?? firstCorruptedTxid(names, journals);
-    if (missingTxid !== undefined) stored.set(storage.role.id, { ...own, missingTxid });
+    const listings = journals.map(namesOf);
+    const missingTxid = firstMissingTxid(names, listings.flat()) ?? firstCorruptedTxid(names, journals);
+    if (missingTxid !== undefined) {
+      stored.set(storage.role.id, { ...own, missingTxid });
+      continue;
+    }
+    const soleHolders = journals
+      .filter((_, at) => firstMissingTxid(names, listings.toSpliced(at, 1).flat()) !== undefined)
+      .map(({ role }) => role.id);
+    const isWhole =
+      storage.role.exit?.condition === 'edits-gap' && hasAllEdits(names, listings.flat(), seenTxidOf(storage));
+    stored.set(storage.role.id, {
+      ...own,
+      ...(soleHolders.length > 0 && { soleHolders }),
+      ...(isWhole && { hasAllEdits: true }),
+    });
   }
 }
 
+/** The transaction that a NameNode must reach at its start. */
+const seenTxidOf = ({ directories, read }: RoleStorage): number =>
+  Math.max(0, ...directories.map((at) => Number(read(`${at}/current/seen_txid`)?.toString() ?? 0)));
+
+/** Whether finalized segments lead from the newest image to the last segment, and that is not older than `seenTxid`. */
+export function hasAllEdits(nameFiles: readonly string[], journalFiles: readonly string[], seenTxid: number): boolean {
+  const newest = newestImageOf(nameFiles);
+  const segments = segmentsIn(journalFiles);
+  const last = segments.at(-1)?.firstTxid;
+  if (newest === undefined || last === undefined || !(last >= seenTxid)) return false;
+  const continued = (next: bigint, each: EditsName): bigint =>
+    each.kind === 'finalized' && each.firstTxid <= next && next <= each.lastTxid ? each.lastTxid + 1n : next;
+  return segments.reduce(continued, newest + 1n) >= last;
+}
+
 const ascending = (a: bigint, b: bigint): number => Number(a - b);
+
+const segmentsIn = (journalFiles: readonly string[]): readonly EditsName[] =>
+  journalFiles
+    .flatMap((name) => parseEditsName(name) ?? [])
+    .filter(({ kind }) => kind !== 'aside')
+    .sort((a, b) => ascending(a.firstTxid, b.firstTxid));
 
 const newestImageOf = (nameFiles: readonly string[]): bigint | undefined =>
   nameFiles
@@ -73,9 +108,9 @@ export function firstMissingTxid(nameFiles: readonly string[], journalFiles: rea
   const newest = newestImageOf(nameFiles);
   if (newest === undefined) return undefined;
   let next = newest + 1n;
-  const segments = journalFiles.flatMap((name) => parseEditsName(name) ?? []).filter(({ kind }) => kind !== 'aside');
+  const segments = segmentsIn(journalFiles);
   const finalized = new Set(segments.flatMap(({ kind, firstTxid }) => (kind === 'finalized' ? firstTxid : [])));
-  for (const segment of segments.sort((a, b) => Number(a.firstTxid - b.firstTxid))) {
+  for (const segment of segments) {
     if (segment.firstTxid > next) return String(next);
     if (!finalized.has(segment.firstTxid)) return undefined;
     if (segment.kind === 'finalized' && segment.lastTxid >= next) next = segment.lastTxid + 1n;

@@ -261,6 +261,16 @@ test.for([
   expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
 });
 
+test.for([['pause jn3'], ['kill jn3'], ['net cut nn2 jn3']])(
+  'a NameNode that has aborted at a gap after %s is started once jn3 is back',
+  async ([fault]) => {
+    const cluster = await after([...GAP_BESIDE_JN3, fault, 'kill nn1'], NO_TAILING);
+    await cluster.pass(60_000);
+    expect((await observe(cluster)).roles.find(({ id }) => id === 'nn2').exit.condition).toBe('edits-gap');
+    expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
+  },
+);
+
 test('a JournalNode that is down is no hope for edits that its directory lacks', async () => {
   const cluster = await after([...GAP_BESIDE_JN3, 'disk drop-segment jn3', 'kill jn3'], NO_TAILING);
   expect((await observe(cluster)).next).toMatchObject({ needsDecision: true });
