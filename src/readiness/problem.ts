@@ -166,9 +166,12 @@ export function concernOf(
   const problems = found.filter((each) => each !== undefined).filter((each) => !isLoss || !isUsable(each));
   const need = meaning.deciding?.level === 'failed' ? needOf(problems, deciding) : undefined;
   const rootCauses = need === undefined ? allCausesOf(problems) : decisiveCauses([need]);
-  const isDecisive = (problem: Problem): boolean =>
-    allCausesOf([problem]).some((cause) => rootCauses.map(causeKey).includes(causeKey(cause)));
-  const first = (need && [deciding, ...problems].find(isDecisive)) ?? deciding;
+  const isDecisive = (cause: RootCause): boolean => rootCauses.map(causeKey).includes(causeKey(cause));
+  const helpful = need === undefined ? [] : [deciding, ...problems].filter((it) => allCausesOf([it]).some(isDecisive));
+  // The step leaves out a member that would also need a repair that makes no difference.
+  const direct = helpful.filter((each) => allCausesOf([each]).every(isDecisive));
+  const first = direct[0] ?? helpful[0] ?? deciding;
+  const covered = problems.filter((each) => direct.length === 0 || direct.includes(each) || !helpful.includes(each));
   const text = problemsText(problems);
   const why = sentences(problems.flatMap((each) => each.why ?? []));
   const impact = deciding.level === 'unknown' ? doubt : title;
@@ -184,7 +187,7 @@ export function concernOf(
       evidence: sentences(problems.flatMap((each) => [each.evidence, each.why ?? []].flat())),
       ...(why !== '' && { why }),
       condition,
-      remedy: forAll(first.remedy, problems),
+      remedy: forAll(first.remedy, covered),
       ...overrides,
     },
   ];

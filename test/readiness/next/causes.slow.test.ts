@@ -492,3 +492,13 @@ test.for([['disk full zkfc2'], ['disk readonly zkfc2'], ['disk full zkfc']])(
     expect(next.command).toBe('start zkfc2');
   },
 );
+
+test.for([
+  ['kill jn3', 'disk readonly jn2 jn3'],
+  ['kill jn1', 'disk full jn1 jn2'],
+  ['kill jn3', 'net cut nn1 jn2,jn3'],
+])('after `%s` and `%s`, an aborted NameNode does not need the JournalNode that is down', async (steps) => {
+  const cluster = await after(['kill nn2', ...steps, 'put']);
+  const { findings } = await observe(cluster);
+  expect(findings[0]).toMatchObject({ id: 'no-active', rootCauses: [{ type: 'fault', target: 'f1' }] });
+});
