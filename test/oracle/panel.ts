@@ -139,12 +139,13 @@ function judgeWait({ truth, arena, shape }, claim, { countdown, isOverdue, holde
 
 /**
  * A doubt would hide a certain failover, unless there is an unreliable link, a finding, an active that still serves,
- * or a frozen NameNode whose promotion is being attempted.
+ * a frozen NameNode whose promotion is being attempted, or an election, which can outlast the ZKFCs' retries.
  */
 const mayDoubt = ({ arena, truth }, text) =>
   truth
     .roles(arena)
     .some(({ id, process }) => process === 'paused' && /^nn/.test(id) && truth.attempting.has(zkfcOf(id))) ||
+  !truth.roles(arena).some(({ state }) => state === 'leader' || state === 'standalone') ||
   arena.world.faults.some(({ fault }) => fault.type !== 'cut' && fault.type !== 'clock') ||
   /not ready|● \w+ ACTIVE/.test(text);
 
