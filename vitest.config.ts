@@ -3,6 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { parseCLI } from 'vitest/node';
 import { OUTSIDE_GATE } from './test/setup/gate.js';
 import { importCompiled } from './test/setup/import-compiled.js';
+import './test/setup/jdk.js';
 import { LongestFirst } from './test/setup/longest-first.js';
 import './test/setup/surroundings.js';
 import { TIERS } from './test/setup/tiers.js';
@@ -17,16 +18,11 @@ const commandLine = /vitest(\.mjs)?$/.test(process.argv[1] ?? '')
 const isBare = commandLine?.filter.length === 0 && commandLine.options.project === undefined;
 const tiers = isBare ? { hermetic: TIERS.hermetic, smoke: TIERS.smoke } : TIERS;
 
-/** Outside the bundle, base/text-libraries.cts requires ES modules, for which Node 22 needs a flag before 22.12. */
-const requireModules = process.features.require_module
-  ? []
-  : ['--experimental-require-module', '--disable-warning=ExperimentalWarning'];
-
 /** What all tiers have in common. */
 export const common = {
   root: fileURLToPath(new URL('.', import.meta.url)),
   pool: 'forks',
-  execArgv: [...V8_FLAGS, ...requireModules],
+  execArgv: [...V8_FLAGS],
   server: { deps: { external: [/\/dist\//] } },
   // Loading the sources once more for each file costs more than most files do. A test that changes its environment,
   // or spies on something, puts it back.

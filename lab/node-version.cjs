@@ -4,22 +4,13 @@
 
 const root = __dirname.slice(0, -'/lab'.length);
 
-/** Each range is `^MAJOR.MINOR.0` or `>=MAJOR.MINOR.0`. */
-const RANGES = require('../package.json')
-  .engines.node.split(' || ')
-  .map((range) => {
-    const [major, minor] = range.match(/\d+/g).map(Number);
-    return { major, minor, isOpen: range.startsWith('>=') };
-  });
-
-const REQUIRED = RANGES.map(({ major, minor, isOpen }) => `${major}.${minor} or ${isOpen ? 'later' : `a later ${major}.x`}`).join(', or ');
+/** The range is `>=MAJOR.0.0`. */
+const OLDEST = Number(require('../package.json').engines.node.match(/\d+/)[0]);
 
 /** Returns the message and the remedy for an unsupported version, and otherwise undefined. */
 function nodeProblem(version = process.versions.node) {
-  const [major, minor] = version.split('.').map(Number);
-  if (RANGES.some((range) => (major === range.major ? minor >= range.minor : range.isOpen && major > range.major)))
-    return undefined;
-  return { message: `Node ${version} is not supported`, remedy: `Install Node ${REQUIRED}: https://nodejs.org` };
+  if (Number.parseInt(version, 10) >= OLDEST) return undefined;
+  return { message: `Node ${version} is not supported`, remedy: `Install Node ${OLDEST} or later: https://nodejs.org` };
 }
 
 function exitIfUnsupported() {

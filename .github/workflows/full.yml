@@ -23,15 +23,15 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The gate runs on Node 24, so test:full takes the oldest line. With `system`, a script runs as root, which the
-        # test bed of the runbooks needs, and gets Java, Maven and the other programs.
+        # With `system`, a script runs as root, which the test bed of the runbooks needs, and gets Java, Maven and the
+        # other programs.
         include:
-          - {script: 'test:full', node: 20, system: true}
-          - {script: 'test:releases', node: 24, system: true}
-          - {script: 'test:faults', node: 24, system: true}
-          - {script: 'test:seeds -- --minutes 30', node: 24, system: true}
-          - {script: 'test:operations -- .cache/operations --new 6', node: 24, system: true}
-          - {script: 'test:mutation -- --count 200 --minimum 85', node: 24, system: false}
+          - {script: 'test:full', system: true}
+          - {script: 'test:releases', system: true}
+          - {script: 'test:faults', system: true}
+          - {script: 'test:seeds -- --minutes 30', system: true}
+          - {script: 'test:operations -- .cache/operations --new 6', system: true}
+          - {script: 'test:mutation -- --count 200 --minimum 85', system: false}
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
@@ -41,7 +41,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - if: matrix.system
         uses: actions/cache@v6

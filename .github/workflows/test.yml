@@ -24,12 +24,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24, 26]
+        node: [26]
         checks: [true]
-        # The oldest releases on which a clone works. The tools of the checks need not support them.
+        # The oldest release on which a clone works. The tools of the checks need not support it.
         include:
-          - {node: 20.19.0, checks: false}
-          - {node: 22.3.0, checks: false}
+          - {node: 26.0.0, checks: false}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -61,7 +60,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - uses: actions/cache@v6
         with:
@@ -85,7 +84,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm test
       - run: brew install tmux

@@ -1,7 +1,7 @@
 /**
- * Loads a program of dist/bundle, and caches V8's compiled code beside it. Node does so itself only from release 22 on,
- * and packages outside the bundle are left to Node. lab/build/bundle.mjs copies this file into the bundle, and writes
- * each chunk as the function that Node would have wrapped around it.
+ * Loads a program of dist/bundle, and caches V8's compiled code beside it. Packages outside the bundle are left to Node.
+ * lab/build/bundle.mjs copies this file into the bundle, and writes each chunk as the function that Node would have
+ * wrapped around it.
  */
 'use strict';
 const fs = require('node:fs');

@@ -30,16 +30,6 @@ function manifestOf(root, isMinimal) {
   return { ...manifest, scripts: undefined, devDependencies: Object.fromEntries(kept) };
 }
 
-/**
- * npm silently skips an optional package whose `engines` exclude this Node. The bundler's binary asks for Node 22.12,
- * but uses Node-API and works on every version that halab supports.
- */
-function lockOf(root) {
-  const lock = readJson(root, 'package-lock.json');
-  for (const locked of Object.values(lock.packages)) if (locked.optional) locked.engines = undefined;
-  return lock;
-}
-
 /** npm writes its record last, so an interrupted install has none, or part of one. */
 function recordedPackages(directory) {
   try {
@@ -71,7 +61,7 @@ export function install(root, isMinimal) {
   const omitsTools = isMinimal && !TOOLS.some((name) => existsSync(join(root, 'node_modules', name)));
   return withStaging(root, 'packages', async (staged) => {
     writeFileSync(join(staged, 'package.json'), JSON.stringify(manifestOf(root, omitsTools)));
-    writeFileSync(join(staged, 'package-lock.json'), JSON.stringify(lockOf(root)));
+    copyFileSync(join(root, 'package-lock.json'), join(staged, 'package-lock.json'));
     if (existsSync(join(root, '.npmrc'))) copyFileSync(join(root, '.npmrc'), join(staged, '.npmrc'));
     await npmCi(staged);
     // npm succeeds although it could not download an optional package.

@@ -6,14 +6,6 @@ import { bundledLicenses } from './licenses.mjs';
 
 const OUTPUT = { format: 'iife', comments: false, minify: true };
 
-/** commander uses files and child processes only for executable subcommands, which halab does not have. */
-const COMMANDER_SHIMS = {
-  'node:child_process': 'unavailable.ts',
-  'node:events': 'events.ts',
-  'node:fs': 'unavailable.ts',
-  'node:process': 'process.ts',
-};
-
 /** A browser cannot load a module later, so an import that is not bundled must fail the build. */
 function onLog(level, log, report) {
   report(['UNRESOLVED_IMPORT', 'MISSING_GLOBAL_NAME'].includes(log.code) ? 'error' : level, log);
@@ -45,8 +37,8 @@ function buildWorker(root, to) {
   const forCommander = {
     name: 'commander-shims',
     resolveId: {
-      filter: { id: Object.keys(COMMANDER_SHIMS).map((id) => new RegExp(`^${id}$`)) },
-      handler: (id, importer) => (/node_modules[\\/]commander[\\/]/.test(importer) ? shim(COMMANDER_SHIMS[id]) : null),
+      filter: { id: /^node:(child_process|events|fs|process|util)$/ },
+      handler: (_, importer) => (/node_modules[\\/]commander[\\/]/.test(importer) ? shim('commander.ts') : null),
     },
   };
   return build({

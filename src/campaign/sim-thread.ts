@@ -7,16 +7,6 @@ import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { LabError } from '../base/errors.js';
 
-/**
- * Node 20 has only one optimizing compiler, which takes a third of a campaign's CPU time by default. With less inlining
- * it can afford to compile more functions. Each pair is a flag and its default.
- */
-const NODE_20_FLAGS = [
-  ['--interrupt-budget=100000', '--interrupt-budget=67584'],
-  ['--max-inlined-bytecode-size=120', '--max-inlined-bytecode-size=460'],
-  ['--max-inlined-bytecode-size-cumulative=400', '--max-inlined-bytecode-size-cumulative=920'],
-] as const;
-
 const FLAGS = [
   ['--always-sparkplug', '--no-always-sparkplug'],
   // Megabytes: what lives on after a collection is as little as with a small one.
@@ -25,7 +15,6 @@ const FLAGS = [
   ['--stack-trace-limit=4', '--stack-trace-limit=10'],
   // Megabytes. Until the code is loaded and compiled, a full collection finds almost nothing.
   ['--initial-old-space-size=128', '--initial-old-space-size=0'],
-  ...(process.version.startsWith('v20.') ? NODE_20_FLAGS : []),
 ] as const;
 
 let threads = 0;

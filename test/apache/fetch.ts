@@ -43,9 +43,9 @@ function checkPrograms(): string {
   const { stderr } = spawnSync('java', ['-version'], { encoding: 'utf8' });
   const version = /version "(\d+)(?:\.(\d+))?/.exec(stderr ?? '');
   const major = version === null ? undefined : Number(version[1] === '1' ? version[2] : version[1]);
-  if (major === undefined || major < 11) {
+  if (major === undefined || major < 17 || major > 22) {
     throw new Error(
-      `the tests against Apache's programs need a JDK 11 or newer; the java on the PATH is ${major ?? 'none'}\n` +
+      `the tests against Apache's programs need a JDK from 17 to 22; the java on the PATH is ${major ?? 'none'}\n` +
         '  install one, on Debian: apt-get install openjdk-17-jdk-headless',
     );
   }

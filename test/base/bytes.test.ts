@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ByteReader, ByteWriter, getUtf8 } from '../../src/base/bytes.js';
 import { LabError } from '../../src/base/errors.js';

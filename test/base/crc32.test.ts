@@ -1,5 +1,5 @@
 import { crc32 as zlibs } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { crc32, crc32OfText } from '../../src/base/crc32.js';
 

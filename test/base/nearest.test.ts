@@ -1,5 +1,5 @@
 /** The bounded search for a misspelt word agrees with the plain definition of the edit distance. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nearestWord } from '../../src/base/nearest.js';
 

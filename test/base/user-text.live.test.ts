@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { printable, printableLine } from '../../src/base/printable.js';
 import { shellWord } from '../../src/base/shell-word.js';

@@ -1,6 +1,5 @@
 // The CPU time of halab's compile cache (lab/build/load.cjs) against Node's own, in alternating order. Linux only.
 //   node lab/setup.mjs && node test/bench/compile-cache.mjs [ROUNDS]
-// Node 20 has no cache of its own, so there the comparison is with none.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

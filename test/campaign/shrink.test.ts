@@ -1,5 +1,5 @@
 /** Shrinking, on lists whose failure is known, and a storm's strikes as a file. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shortest } from '../../src/campaign/shrink.js';
 import { describeBlow, formatStrikes, parseStrikes, type Strike } from '../../src/campaign/strikes.js';

@@ -45,7 +45,7 @@ test('logs -f prints appended lines and new files once each, until it is interru
 });
 
 const healthy: Machine = {
-  node: '20.19.0',
+  node: '26.0.0',
   loopback: 'all',
   openFiles: 1024,
   labs: [],
@@ -62,8 +62,8 @@ test('one loopback address is no problem, and doctor says where to find the port
 });
 
 test.each<[Partial<Machine>, string, string, string]>([
-  [{ node: '20.18.3' }, 'node', 'error', '20.19'],
-  [{ node: '22.1.0' }, 'node', 'error', '22.3'],
+  [{ node: '20.19.0' }, 'node', 'error', 'Node 26'],
+  [{ node: '25.9.0' }, 'node', 'error', 'Node 26'],
   [{ loopback: 'none' }, 'loopback', 'error', 'loopback interface'],
   [{ openFiles: 256 }, 'open-files', 'warning', 'ulimit -n'],
   [{ labs: [{ dir: '/a b', state: 'orphaned' }] }, 'labs', 'warning', "halab down --dir '/a b'"],

@@ -1,7 +1,7 @@
 /** Property: whatever paths and names the configuration holds, nothing outside the lab's directory changes. */
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LabError } from '../../src/base/errors.js';
 import { bringDownAt } from '../../src/cluster/down.js';

@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { prefersOneAddress, windowsWarnings } from '../../src/cluster/plan/loopback.js';

@@ -1,5 +1,5 @@
 /** Stores that Java's keytool has written; their password is `secret`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readKeyStore } from '../../src/config/zookeeper/key-store.js';

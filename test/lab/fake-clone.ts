@@ -10,7 +10,7 @@ const checkout = join(import.meta.dirname, '../..');
 export const BINARY = 'node_modules/bundler-binary';
 
 const MANIFEST = {
-  engines: { node: '>=20.19.0' },
+  engines: { node: '>=26.0.0' },
   dependencies: {},
   devDependencies: { bundler: '1', typescript: '1' },
 };
@@ -22,20 +22,20 @@ const PACKAGES = {
     optionalDependencies: { 'bundler-binary': '1', 'bundler-other': '1' },
   },
   'node_modules/helper': { version: '1' },
-  [BINARY]: { version: '1', optional: true, cpu: [process.arch], engines: { node: '>=999' } },
+  [BINARY]: { version: '1', optional: true, cpu: [process.arch] },
   'node_modules/bundler-other': { version: '1', optional: true, cpu: ['other'] },
   'node_modules/typescript': { version: '1' },
 };
 
-/** Like npm, it skips an optional package because of its `cpu` or `engines`, `omit`, or a failed download. */
+/** Like npm, it skips an optional package because of its `cpu`, `omit`, or a failed download. */
 const NPM = `#!/usr/bin/env node
 const fs = require('node:fs');
 const { devDependencies } = JSON.parse(fs.readFileSync('package.json'));
 const { packages } = JSON.parse(fs.readFileSync('package-lock.json'));
 const { MOCK_NPM, npm_config_omit: omit } = process.env;
 const omits = MOCK_NPM === 'skips' || (omit === 'optional' && !process.argv.includes('--include=optional'));
-for (const [path, { optional, cpu, engines }] of Object.entries(packages)) {
-  const isSkipped = optional && (omits || engines !== undefined || !cpu.includes(process.arch));
+for (const [path, { optional, cpu }] of Object.entries(packages)) {
+  const isSkipped = optional && (omits || !cpu.includes(process.arch));
   if (isSkipped || (path.endsWith('typescript') && !devDependencies.typescript)) delete packages[path];
   else fs.cpSync(__dirname + '/package', path, { recursive: true });
 }

@@ -11,7 +11,7 @@ test.each(['start', 'test'])('npm %s sets up without a pre script, which ignore-
   expect(readJson('package.json').scripts[name]).toMatch(/^node lab\/setup\.mjs( --minimal)? && /);
 });
 
-test("the bundler's binary is installed in spite of its `engines` and of omit=optional", async () => {
+test("the bundler's binary is installed in spite of omit=optional", async () => {
   const clone = fakeClone();
   expect(await clone.setUp(['--minimal'], { npm_config_omit: 'optional' })).toMatchObject({ code: 0 });
   expect(await clone.setUp()).toMatchObject({ code: 0, steps: [] });

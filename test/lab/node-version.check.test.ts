@@ -7,15 +7,9 @@ import { nodeProblem } from '../../lab/node-version.cjs';
 
 const root = join(import.meta.dirname, '../..');
 
-test('versions without zlib.crc32 or process.getBuiltinModule are not supported', () => {
-  const versions = ['18.20.8', '20.18.3', '20.19.0', '20.20.1', '21.7.3', '22.2.0', '22.3.0', '23.0.0', '24.1.0'];
-  expect(versions.filter((version) => nodeProblem(version) === undefined)).toEqual([
-    '20.19.0',
-    '20.20.1',
-    '22.3.0',
-    '23.0.0',
-    '24.1.0',
-  ]);
+test('versions before 26 are not supported', () => {
+  const versions = ['8.17.0', '20.19.0', '24.1.0', '25.9.0', '26.0.0', '27.1.0', '100.0.0'];
+  expect(versions.filter((version) => nodeProblem(version) === undefined)).toEqual(['26.0.0', '27.1.0', '100.0.0']);
 });
 
 test.each(['README.md', 'CONTRIBUTING.md'])('%s states the same versions', (page) => {

@@ -1,5 +1,5 @@
 /** The search for caught mutants, against a model of a test file in which the right answer is known. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { search, survey } from './search.mjs';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { entryKey, entryOf, entryValue } from '../../src/recorder/codec.js';
 import type { Entry } from '../../src/recorder/entry.js';

@@ -11,6 +11,4 @@ export const V8_FLAGS: readonly string[] = [
   '--no-flush-bytecode',
   '--max-inlined-bytecode-size=60',
   '--max-inlined-bytecode-size-cumulative=200',
-  // Later releases of V8 do not have this flag.
-  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=200000'] : []),
 ];

@@ -1,5 +1,5 @@
 /** Draws a machine and file commands for it. Every path is below $B, a temporary directory. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const oneOf = fc.constantFrom;
 

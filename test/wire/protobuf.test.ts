@@ -1,6 +1,6 @@
 /** The small runtime writes and reads every kind of field as protobuf's own library does. */
 import { BinaryReader as TheirReader, BinaryWriter as TheirWriter } from '@bufbuild/protobuf/wire';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AclEntryProto } from '../../src/wire/hadoop/gen/acl.js';
 import { DatanodeStorageProto, StorageTypesProto } from '../../src/wire/hadoop/gen/hdfs.js';

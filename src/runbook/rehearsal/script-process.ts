@@ -72,7 +72,7 @@ export function launchScript(lab: Lab, host: string, { name, text, args, program
     records: records(),
     answer: (line) => void child.stdin.write(`${line}\n`),
     signal(signal, receiver = 'all'): boolean {
-      const { pid, exitCode, signalCode } = child;
+      const { pid, exitCode, signalCode } = child.nodeChildProcess;
       if (pid === undefined || exitCode !== null || signalCode !== null) return false;
       return orElse(() => process.kill(receiver === 'all' ? -pid : pid, signal), false);
     },

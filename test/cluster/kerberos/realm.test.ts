@@ -1,6 +1,6 @@
 /** Which keys each keytab has after rotations and repairs. test/apache reads the same files with MIT's klist. */
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { checkRotatable, ensureRealm, rotateKey } from '../../../src/cluster/kerberos/realm.js';
 import { kerberosFiles, keytabFile } from '../../../src/cluster/state/state-dir.js';

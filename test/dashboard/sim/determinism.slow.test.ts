@@ -1,5 +1,5 @@
 /** A simulation is a function of its seed and its actions, and of nothing that the user does to look at it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pictureOf } from '../../../src/dashboard/sim/picture.js';
 import { SPEEDS } from '../../../src/dashboard/sim/source.js';

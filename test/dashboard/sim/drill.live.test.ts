@@ -1,7 +1,7 @@
 /** A drill that is saved from a simulation gives the same outcome with other seeds, and on a live lab. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { parseDrill } from '../../../src/drill/file/drill.js';
 import { runDrill } from '../../../src/index.js';

@@ -1,5 +1,5 @@
 /** A simulated dashboard for tests. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { onTestFinished } from 'vitest';
 import { simCommand } from '../../../src/api/sim-commands.js';
 import { bookTopology } from '../../../src/cluster/plan/default-topology.js';

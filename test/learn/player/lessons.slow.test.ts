@@ -1,5 +1,5 @@
 /** Every simulated lesson in the player: no text is cut, and stepping back restores the screen. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { terminalText } from '../../../src/dashboard/terminal-text.js';
 import { plainText } from '../../../src/dashboard/text.js';

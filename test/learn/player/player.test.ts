@@ -1,6 +1,6 @@
 /** The player's keys and screens. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import stringWidth from 'string-width';
 import { expect, test } from 'vitest';
 import { renderSvg } from '../../../src/dashboard/svg.js';

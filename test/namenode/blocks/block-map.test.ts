@@ -1,5 +1,5 @@
 /** The compact map of blocks against a plain one, whatever comes and goes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BlockMap, NO_SLOT } from '../../../src/namenode/blocks/block-map.js';
 

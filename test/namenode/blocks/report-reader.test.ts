@@ -1,5 +1,5 @@
 /** Block reports as bytes: what BlockListAsLongs writes is read, and whatever else comes does no harm. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ReportReader, blockIdOf, readLongs } from '../../../src/namenode/blocks/report-reader.js';
 import type { StorageBlockReportProto } from '../../../src/wire/hadoop/gen/datanode-protocol.js';

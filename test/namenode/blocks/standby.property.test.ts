@@ -3,7 +3,7 @@
  * same blocks and the same replicas of them as the active; and what they know is on the DataNodes' disks. At no moment
  * does the standby miss a block: taking over, it would be in safe mode.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { BlockManager } from '../../../src/namenode/blocks/block-manager.js';
 import type { DataNode } from '../../../src/namenode/blocks/data-node.js';

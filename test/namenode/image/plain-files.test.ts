@@ -1,5 +1,5 @@
 /** The short way to write a file into an image gives the bytes of the long one. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { inodeMessage } from '../../../src/namenode/image/inode-messages.js';
 import { plainFiles } from '../../../src/namenode/image/plain-files.js';

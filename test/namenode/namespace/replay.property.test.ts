@@ -2,7 +2,7 @@
  * Whatever clients do, the edits they leave make the same namespace again, byte for byte on the way through the log and
  * an image.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { setOwner, setPermission, setReplication, setTimes } from '../../../src/namenode/namespace/attributes.js';
 import { create } from '../../../src/namenode/namespace/create.js';

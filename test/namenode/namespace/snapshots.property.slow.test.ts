@@ -3,7 +3,7 @@
  * long as a file or a snapshot has it, and not longer; quotas count what is there. All of it also after the edits are
  * replayed, and after an image.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NO_BLOCK_INDEX } from '../../../src/namenode/namespace/block-index.js';
 import { applyAcl } from '../../../src/namenode/namespace/acl.js';

@@ -1,5 +1,5 @@
 /** Draws scripts that touch no host. Their output has no pid, no location of a program, and no race. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Files, STARTS } from './machine.js';
 import { type Preamble, preamble, preambleLines } from './preamble.js';
 

@@ -1,6 +1,6 @@
 /** Draws scripts that change the PATH, and then launch a program that could leave the lab or delete storage. */
 import { existsSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Files, type Machine, STARTS } from './machine.js';
 import { type Preamble, preamble, preambleLines, SIMPLER_PREAMBLES, someOf } from './preamble.js';
 

@@ -1,5 +1,5 @@
 /** The first lines of a drawn script, which set its options and traps, and the way in which it is started. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { STARTS } from './machine.js';
 
 export interface Preamble {

@@ -1,5 +1,5 @@
 /** HTTP messages as they may arrive: in pieces of any size, one after the other, damaged. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hasCode } from '../../../src/base/errors.js';
 import { RequestParser, ResponseParser } from '../../../src/wire/http/parser.js';

@@ -2,7 +2,7 @@
  * Properties of every record: what is written is read back, to the last byte; and no bytes make a reader fail but as
  * MALFORMED.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ByteReader, ByteWriter } from '../../../src/base/bytes.js';
 import { hasCode } from '../../../src/base/errors.js';

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { shortDigest } from '../../../src/wire/zookeeper/txn/short-digest.js';
 

@@ -1,5 +1,5 @@
 /** Connect strings and paths. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseConnectString } from '../../../src/zookeeper/client/connect-string.js';
 import { validatePath } from '../../../src/zookeeper/client/path.js';

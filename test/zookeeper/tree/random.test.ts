@@ -1,5 +1,5 @@
 /** Properties of the tree under arbitrary requests, prepared ahead of what is applied, as on a leader. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ByteWriter } from '../../../src/base/bytes.js';
 import { writeCreateRequest } from '../../../src/wire/zookeeper/client/create.js';

@@ -3,7 +3,7 @@
  * END_LOG_SEGMENT.
  */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeEndLogSegment, encodeOp, encodeStartLogSegment } from '../../../../src/wire/edits/segment/frame.js';
 import { SEGMENT_HEADER, SEGMENT_HEADER_SIZE } from '../../../../src/wire/edits/segment/header.js';

@@ -2,7 +2,7 @@
  * Any bytes whatever: an RPC end answers, waits for more or closes; it never throws anything else, and never waits for
  * what it would not take.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { hasCode } from '../../../../src/base/errors.js';

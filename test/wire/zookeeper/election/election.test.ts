@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ByteWriter } from '../../../../src/base/bytes.js';
 import { decodeInitialMessage, encodeInitialMessage } from '../../../../src/wire/zookeeper/election/initial-message.js';

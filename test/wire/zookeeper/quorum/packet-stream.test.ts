@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ByteWriter } from '../../../../src/base/bytes.js';
 import { encodePacket, encodePackets, packet } from '../../../../src/wire/zookeeper/quorum/packet.js';
