@@ -13,7 +13,7 @@ export function adler32(bytes: Uint8Array, before = 1): number {
   const words = end < LONG_BYTES ? undefined : new DataView(bytes.buffer, bytes.byteOffset, end);
   let a = before & 0xffff;
   let b = before >>> 16;
-  for (let at = 0; at < end; ) {
+  for (let at = 0; at < end;) {
     const stop = Math.min(at + STRETCH, end);
     // Eight at a time, in pairs: one multiplication weighs both halves of a word, and sums them up in its upper half.
     for (const last = stop - 7; words !== undefined && at < last; at += 8) {

@@ -199,11 +199,7 @@ export type RoleKind = 'zookeeper' | 'journalnode' | 'namenode' | 'zkfc' | 'data
 
 /** org.apache.hadoop.ha.HealthMonitor.State */
 export type HealthState =
-  | 'INITIALIZING'
-  | 'SERVICE_NOT_RESPONDING'
-  | 'SERVICE_HEALTHY'
-  | 'SERVICE_UNHEALTHY'
-  | 'HEALTH_MONITOR_FAILED';
+  'INITIALIZING' | 'SERVICE_NOT_RESPONDING' | 'SERVICE_HEALTHY' | 'SERVICE_UNHEALTHY' | 'HEALTH_MONITOR_FAILED';
 
 export type StampedEvent = LabEvent & {
   /** Wall clock, milliseconds since 1970. */

@@ -33,7 +33,7 @@ export function snap(block: Buffer): Buffer {
     to = copy(block, from, end, out, to);
   };
   let copied = 0;
-  for (let at = 0; at + 4 <= block.length; ) {
+  for (let at = 0; at + 4 <= block.length;) {
     const word = wordAt(block, at);
     const hash = Math.imul(word, 0x1e35a7bd) >>> (32 - HASH_BITS);
     const before = seen[hash]!;
@@ -46,7 +46,7 @@ export function snap(block: Buffer): Buffer {
     literal(copied, at);
     let end = at + 4;
     while (end < block.length && block[end] === block[end - at + before]) end += 1;
-    for (let left = end - at; left > 0; ) {
+    for (let left = end - at; left > 0;) {
       const length = Math.min(left, MAX_COPY_BYTES);
       out[to++] = ((length - 1) << 2) | 2;
       out[to++] = (at - before) & 0xff;

@@ -79,7 +79,7 @@ async function writer(host: Host, options: WriterOptions): Promise<void> {
   const { summoned } = options;
   for (;;) {
     const restMs = options.meanWriterMs * random.unit();
-    for (let atMs = clock.nowMs() + restMs; clock.nowMs() < atMs && !summoned.has(host.id); )
+    for (let atMs = clock.nowMs() + restMs; clock.nowMs() < atMs && !summoned.has(host.id);)
       await sleep(clock, LOOK_MS);
     if (!summoned.delete(host.id) && random.below(2) === 0)
       await sleep(clock, CONTEST_MS - (clock.nowMs() % CONTEST_MS) + 8 * random.unit() * random.unit());

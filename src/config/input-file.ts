@@ -60,7 +60,7 @@ function readPrefix(file: string, length: number): Buffer {
   try {
     scratch ??= Buffer.allocUnsafe(CHUNK_BYTES);
     const chunks: Buffer[] = [];
-    for (let total = 0; total < length; ) {
+    for (let total = 0; total < length;) {
       const count = readWhenReady(descriptor, scratch);
       if (count === 0) break;
       chunks.push(Buffer.from(scratch.subarray(0, count)));

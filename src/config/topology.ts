@@ -315,7 +315,7 @@ export function findZooFiles(dir: string, hasHadoop = true, hadoopDirs?: readonl
   const here = zooFilesIn(dir);
   if (hasSome(here)) return here;
   const [first, second] = hadoopDirs ?? (hasHadoop ? findHadoopDirs(dir) : findSiteDirs(dir));
-  for (let at = second === undefined ? first : dirname(first!); at !== undefined && at.length > dir.length; ) {
+  for (let at = second === undefined ? first : dirname(first!); at !== undefined && at.length > dir.length;) {
     const found = zooFilesIn(at);
     if (hasSome(found)) return found;
     at = dirname(at);

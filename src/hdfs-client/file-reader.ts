@@ -63,7 +63,7 @@ export class FileReader implements OpenFile {
   async *#read(from: number, to: number): AsyncGenerator<Buffer> {
     const end = Math.min(to, this.length);
     let failures = 0;
-    for (let at = from; at < end; ) {
+    for (let at = from; at < end;) {
       const block = this.#blockAt(at) ?? (await this.#locateAgain(at));
       if (block === undefined) throw this.#missing(undefined);
       const node = this.#nodeFor(block);

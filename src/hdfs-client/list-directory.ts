@@ -11,7 +11,7 @@ export async function listDirectory(
   src: string,
 ): Promise<readonly HdfsFileStatusProto[] | undefined> {
   const found: HdfsFileStatusProto[] = [];
-  for (let startAfter = Buffer.alloc(0); ; ) {
+  for (let startAfter = Buffer.alloc(0); ;) {
     const { dirList } = await page({ src, startAfter, needLocation: false });
     if (dirList === undefined) return undefined;
     found.push(...dirList.partialListing);

@@ -55,7 +55,7 @@ export class Packets {
 
   /** The bytes must not change before they are acknowledged: full packets are views of them. */
   write(bytes: Buffer): void {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const room = this.#roomNow();
       if (this.#filled === 0 && bytes.length - at >= room) {
         this.#send(bytes.subarray(at, at + room), false);

@@ -7,7 +7,7 @@ const PIECE_BYTES = 1 << 20;
 export async function* piecesOf(disk: Disk, path: string): AsyncGenerator<Buffer, void, void> {
   const file = await disk.openRead(path);
   try {
-    for (let at = 0; at < file.size; ) {
+    for (let at = 0; at < file.size;) {
       const piece = await file.read(at, Math.min(PIECE_BYTES, file.size - at));
       if (piece.length === 0) return;
       at += piece.length;

@@ -93,7 +93,7 @@ async function* readFile(
   file: Found,
 ): AsyncGenerator<Buffer, void, undefined> {
   let name = file.name;
-  for (let at = 0; at < file.size; ) {
+  for (let at = 0; at < file.size;) {
     let piece: Buffer;
     try {
       piece = await host.disk.readRange(journal.directory.path(name), at, Math.min(PIECE_BYTES, file.size - at));

@@ -4,8 +4,7 @@ import type { Job, Sample } from './sample.js';
 
 /** What comes back for a job. */
 export type Answer =
-  | { readonly sample: Sample }
-  | { readonly error: { readonly text: string; readonly remedy?: string } };
+  { readonly sample: Sample } | { readonly error: { readonly text: string; readonly remedy?: string } };
 
 export type Measurer = Runner<Job, Answer>;
 

@@ -228,7 +228,7 @@ export async function judgeFiles(
 ): Promise<void> {
   const deadlineMs = clock.nowMs() + limitMs;
   // In rounds, so that all have the whole time: a hundred files that each need a moment would use it up one by one.
-  for (let left = files; left.length > 0; ) {
+  for (let left = files; left.length > 0;) {
     const isLast = clock.nowMs() >= deadlineMs;
     const again: WrittenFile[] = [];
     for (const file of left) {

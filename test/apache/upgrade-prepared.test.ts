@@ -23,7 +23,7 @@ async function preparedLab() {
 /** Answers each question with the option that the script prints. Resolves with the last run and the questions. */
 async function confirming(lab, script) {
   const questions = [];
-  for (let [host, line] = ['m1', script]; ; ) {
+  for (let [host, line] = ['m1', script]; ;) {
     const ran = await lab.follow(host, line);
     if (ran.code !== 4) return { ...ran, questions };
     questions.push(ran.out);

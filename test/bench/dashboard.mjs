@@ -115,7 +115,7 @@ function longRecording() {
   const [first, ...lines] = readFileSync(join(root, 'test/report/storm.ndjson'), 'utf8').trim().split('\n');
   const result = JSON.parse(first);
   const entries = [];
-  for (let events = 0; events < EVENTS; ) {
+  for (let events = 0; events < EVENTS;) {
     const entry = entryOf(Buffer.from(lines[entries.length % lines.length]));
     entry.wallMs += Math.floor(entries.length / lines.length) * (result.durationMs + 1000);
     entries.push(entry);

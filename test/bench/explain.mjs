@@ -60,7 +60,7 @@ function generate(logs) {
   cpSync(join(root, 'test/explain/fixtures/namenode-died/logs'), logs, { recursive: true });
   let n = 0;
   for (let rotation = FILES; rotation > 0; rotation--)
-    for (let bytes = 0; bytes < (megabytes * 2 ** 20) / FILES; ) {
+    for (let bytes = 0; bytes < (megabytes * 2 ** 20) / FILES;) {
       const block = Array.from({ length: 1000 }, () => record(n++)).join('');
       appendFileSync(join(logs, `hadoop-hdfs-namenode-m1.log.${rotation}`), block);
       bytes += block.length;

@@ -73,7 +73,7 @@ export async function search(lane, file, { tests, mostSteps }, mutants) {
   }
 
   for (const group of untried.values()) for (const mutant of group) mutant.isReached = true;
-  for (let before; ; ) {
+  for (let before; ;) {
     const open = [...untried].map(([id, group]) => [id, alive(group)]).filter(([, group]) => group.length > 0);
     if (open.length === 0) return;
     const count = open.reduce((sum, [, group]) => sum + group.length, 0);

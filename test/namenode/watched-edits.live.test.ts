@@ -43,7 +43,7 @@ test('through a failover, in calls of a few events each, and from the superuser 
     await cluster.client.call(clientNamenodeProtocol, 'delete', second.rpc, { src: '/a', recursive: true });
 
     const seen: string[] = [];
-    for (let next = start + 1n; ; ) {
+    for (let next = start + 1n; ;) {
       const found = await eventsFrom(cluster.client, second.rpc, next);
       if (found.lastTxid < 0n) break;
       expect(found.firstTxid).toBe(next);

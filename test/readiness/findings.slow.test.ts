@@ -179,7 +179,7 @@ test.for(CASES)('%s after %j', ([id, steps, line, shape]) =>
     if (!changesState && !transient) return;
     if (changesState) await perform(context, command);
     // A JournalNode's storage is repaired in several steps.
-    for (let step = command; id === 'journal-degraded' && step !== undefined; ) {
+    for (let step = command; id === 'journal-degraded' && step !== undefined;) {
       step = assessReadiness(context.arena.map, await context.arena.observe()).next?.command;
       if (step !== undefined) await perform(context, step);
       await context.pass(200);

@@ -74,7 +74,7 @@ export class ScriptLab extends LabFixture {
   async follow(host, line, { prefix = '', suffix = ' --yes' } = {}) {
     const lines = [];
     let all = '';
-    for (let next = [host, line]; ; ) {
+    for (let next = [host, line]; ;) {
       lines.push(next);
       const { code, out, err } = await this.type(next[0], `${prefix}${next[1]}${suffix}`);
       all += out + err;

@@ -80,8 +80,7 @@ interface Implemented extends Record<RuntimeName, keyof Effects<Fault>> {
 
 /** Two effects need a fault with two sides. */
 type EffectFor<F> =
-  | Exclude<keyof Effects<Fault>, 'link' | 'silence'>
-  | (F extends NetworkFault ? 'link' | 'silence' : never);
+  Exclude<keyof Effects<Fault>, 'link' | 'silence'> | (F extends NetworkFault ? 'link' | 'silence' : never);
 
 /** A kind has one effect, and can claim support only in the runtimes that implement that effect. */
 type Application<F extends Fault> = {

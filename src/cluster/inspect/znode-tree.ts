@@ -23,7 +23,7 @@ export async function readTree(client: ZooKeeperClient, wanted: readonly string[
   const root = await visit(client, '/', budget > 0);
   assert(root !== undefined, 'the root znode exists');
   let left = budget;
-  for (let level = [root]; level.length > 0; ) {
+  for (let level = [root]; level.length > 0;) {
     const reads = level.map(async (parent) => {
       const extra = parent.childPaths.filter((path) => !needed.has(path)).slice(0, Math.min(MAX_CHILDREN, left));
       left -= extra.length;

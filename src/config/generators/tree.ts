@@ -25,7 +25,7 @@ export const filesIn = (dir: string): readonly string[] =>
 /** The directories that contain `path`, from the nearest to the top of its Git repository. */
 export function directoriesAbove(path: string): readonly string[] {
   const found: string[] = [];
-  for (let at = path; dirname(at) !== at && found.length < MAX_LEVELS_ABOVE && !existsSync(join(at, '.git')); ) {
+  for (let at = path; dirname(at) !== at && found.length < MAX_LEVELS_ABOVE && !existsSync(join(at, '.git'));) {
     at = dirname(at);
     found.push(at);
   }

@@ -83,7 +83,7 @@ export class TransferServer {
     this.#channels.add(channel);
     let op: DataTransferOp | undefined;
     try {
-      for (let goesOn = true; goesOn; ) {
+      for (let goesOn = true; goesOn;) {
         const waitMs = op === undefined ? config.socketTimeoutMs : config.keepAliveMs;
         op = undefined;
         op = await channel.next(takeOp, waitMs);

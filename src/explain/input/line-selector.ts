@@ -63,7 +63,7 @@ export class LineSelector {
       source.previous = source.current = CARRIED;
     };
     let source = this.#unlabelled;
-    for (let start = 0, next = 0; start < text.length; ) {
+    for (let start = 0, next = 0; start < text.length;) {
       const end = text.indexOf('\n', start) + 1;
       const index = starts.push(start) - 1;
       let head = start;

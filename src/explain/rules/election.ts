@@ -51,15 +51,7 @@ export const quorumLost: Condition = (scene) => {
 
 /** Why a standby's ZKFC was not in the election. */
 type Absence =
-  | 'host'
-  | 'stopped'
-  | 'killed'
-  | 'silent'
-  | 'namenode'
-  | 'unhealthy'
-  | 'frozen'
-  | 'expired'
-  | 'disconnected';
+  'host' | 'stopped' | 'killed' | 'silent' | 'namenode' | 'unhealthy' | 'frozen' | 'expired' | 'disconnected';
 
 interface Absent {
   readonly kind: Absence;

@@ -33,14 +33,7 @@ export interface Rule<Name extends string> {
 }
 
 export type WantedLog =
-  | 'old-namenode'
-  | 'old-zkfc'
-  | 'new-namenode'
-  | 'new-zkfc'
-  | 'journalnode'
-  | 'zookeeper'
-  | 'gc'
-  | 'system';
+  'old-namenode' | 'old-zkfc' | 'new-namenode' | 'new-zkfc' | 'journalnode' | 'zookeeper' | 'gc' | 'system';
 
 export interface Verdict<Name extends string> {
   readonly rule: Rule<Name>;

@@ -45,7 +45,7 @@ export function alignClocks(daemons: readonly Daemon[]): readonly ClockOffset[] 
   const offsets: ClockOffset[] = [];
   for (const first of pending) {
     const placed = new Map<Daemon, Placement>([[first, { offsetMs: 0, score: 0, votes: [] }]]);
-    for (pending.delete(first); ; ) {
+    for (pending.delete(first); ;) {
       const [best] = [...pending]
         .map((daemon) => ({ daemon, placement: place(daemon, votes.get(daemon) ?? [], placed) }))
         .sort((a, b) => b.placement.score - a.placement.score);
@@ -156,7 +156,7 @@ function apply(
   const known = new Map(references.map((daemon) => [daemon, 0]));
   const proven = new Map<readonly Daemon[], Proof>();
   // A proven group can prove the next one.
-  for (let count = -1; count < proven.size; ) {
+  for (let count = -1; count < proven.size;) {
     count = proven.size;
     for (const [placedMs, daemons] of others.filter(([, group]) => !proven.has(group))) {
       const crossing = daemons

@@ -26,7 +26,7 @@ interface Der {
 /** What stands one behind the other in `body`. OpenSSL has read it before: it is well-formed. */
 function parts(body: Buffer): readonly Der[] {
   const found: Der[] = [];
-  for (let at = 0; at < body.length; ) {
+  for (let at = 0; at < body.length;) {
     const first = body[at + 1]!;
     const start = at + 2 + (first < 0x80 ? 0 : first & 0x7f);
     const end = start + (first < 0x80 ? first : body.readUIntBE(at + 2, first & 0x7f));

@@ -168,7 +168,7 @@ function takeBytes(file: OpenFile, maxBytes: number): Buffer {
 function takeMatching(file: OpenFile, text: string): readonly string[] {
   const lines: string[] = [];
   for (let bytes = takeBytes(file, PIECE_BYTES); bytes.length > 0; bytes = takeBytes(file, PIECE_BYTES))
-    for (let at = bytes.indexOf(text); at >= 0; ) {
+    for (let at = bytes.indexOf(text); at >= 0;) {
       const end = bytes.indexOf(NEWLINE, at);
       if (end < 0) break;
       lines.push(bytes.toString('utf8', bytes.lastIndexOf(NEWLINE, at) + 1, end));

@@ -61,7 +61,7 @@ export class OpenFile {
 
   /** All of them. `atOnce`: for who knows better than their length does. */
   async write(bytes: Uint8Array, offset: number, atOnce = bytes.length <= FEW_BYTES): Promise<void> {
-    for (let at = 0; at < bytes.length; )
+    for (let at = 0; at < bytes.length;)
       at += atOnce
         ? fs.writeSync(this.#fd, bytes, at, bytes.length - at, offset + at)
         : (await this.#byThread(write(this.#fd, bytes, at, bytes.length - at, offset + at))).bytesWritten;

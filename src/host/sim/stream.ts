@@ -21,9 +21,7 @@ const LINGER_MS = 2000;
 const TEAR_ONE_IN = 24;
 
 type Segment =
-  | { readonly kind: 'data'; readonly bytes: Buffer }
-  | { readonly kind: 'end' }
-  | { readonly kind: 'reset' };
+  { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
 
 /** The machine a stream lives on, as far as streams care. */
 export interface StreamMachine {

@@ -6,14 +6,7 @@ export const HOSTS = ['m1', 'm2', 'm3'] as const;
 export const SITE_FILES = ['core-site.xml', 'hdfs-site.xml'] as const;
 
 export type Predicate =
-  | 'running'
-  | 'serving'
-  | 'formatted'
-  | 'mismatched'
-  | 'active'
-  | 'standby'
-  | 'written'
-  | 'configured';
+  'running' | 'serving' | 'formatted' | 'mismatched' | 'active' | 'standby' | 'written' | 'configured';
 
 /** A statement about the cluster, such as `nn1 active`. Its subject may be a role, a part of the files or a path. */
 export type Fact = `${string} ${Predicate}`;

@@ -127,7 +127,7 @@ function byName(entries: readonly Named[]): ReadonlyMap<string, Inode> {
 /** The path of an inode below `top` as a snapshot sees it; undefined: it is not there. */
 function placeAt(inode: Inode, id: number, top: InodeDirectory): readonly string[] | undefined {
   const path: string[] = [];
-  for (let at = inode; at !== top; ) {
+  for (let at = inode; at !== top;) {
     const held = at.extra?.history?.holds.find(({ since, upTo }) => since < id && id <= upTo);
     const directory = held?.directory ?? (sinceOf(at) < id ? at.parent : undefined);
     if (directory === undefined) return undefined;

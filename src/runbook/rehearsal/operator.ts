@@ -91,7 +91,7 @@ export class Operator {
   async follow(arena: Arena, observer: Observer = {}, args: readonly string[] = []): Promise<Outcome> {
     const { values } = this.#stage;
     const choices = (): readonly string[] => this.#specified.map((name) => `${name}=${values.typed(this.#host, name)}`);
-    for (let words = [...choices(), ...args]; ; ) {
+    for (let words = [...choices(), ...args]; ;) {
       const { exitCode, output, last, failed } = await this.#visit(arena, observer, words);
       const [next, token] = last.get('next') ?? [];
       const [lacking = ''] = last.get('lacks') ?? [];

@@ -13,7 +13,7 @@ export function daemonWords(
   leading: CommandLine = {},
 ): Pick<ToolRequest, 'args' | 'commandLine'> {
   const [args, options]: [string[], string[]] = [[], []];
-  for (let rest = words.filter((word) => word !== '--'); rest.length > 0; ) {
+  for (let rest = words.filter((word) => word !== '--'); rest.length > 0;) {
     const { argv, fault } = genericOptions(rest);
     if (fault !== undefined) throw new LabError('USAGE', fault, { remedy: 'Give the option a value.' });
     if (/^(-bootstrapStandby)?$/i.test(args.join(' '))) options.push(...rest.slice(0, rest.length - argv.length));

@@ -47,7 +47,7 @@ export async function daemonLog(argv: readonly string[], { host, out, err }: Dfs
 /** Undefined: not what the usage says. */
 function read(argv: readonly string[]) {
   const given = new Map<string, readonly string[]>();
-  for (let at = 0; at < argv.length; ) {
+  for (let at = 0; at < argv.length;) {
     const option = argv[at]!;
     const count = Object.hasOwn(TAKES, option) ? TAKES[option]! : Number.NaN;
     const words = argv.slice(at + 1, at + 1 + count);

@@ -152,7 +152,7 @@ async function corruptFiles(
   out: (line: string) => void,
 ): Promise<number> {
   let count = 0;
-  for (let cookie = 0, more = true; more; ) {
+  for (let cookie = 0, more = true; more;) {
     more = false;
     for (const line of await ask(cookie > 0 ? `&startblockafter=${cookie}` : '')) {
       if (line.startsWith('Cookie:')) cookie = Number(line.split('\t')[1]);

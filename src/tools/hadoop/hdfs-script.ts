@@ -41,7 +41,7 @@ export function scriptOptions(argv: readonly string[], defaultConfDir: string): 
   let names: string | undefined;
   let file: string | undefined;
   let at = 0;
-  for (let more = true; more; ) {
+  for (let more = true; more;) {
     const option = argv[at] ?? '';
     const value = argv[at + 1] ?? '';
     switch (option) {

@@ -48,7 +48,7 @@ export class OutputFile {
     this.#waiting = '';
     this.#pieces.length = 0;
     this.#pending = 0;
-    for (let at = 0; at < bytes.length; ) at += writeSync(this.#fd, bytes, at);
+    for (let at = 0; at < bytes.length;) at += writeSync(this.#fd, bytes, at);
   }
 
   close(): void {

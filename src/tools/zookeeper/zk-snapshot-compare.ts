@@ -165,7 +165,7 @@ class Comparison {
 
   #tell(left: readonly Branch[], right: readonly Branch[]): void {
     const [ours, theirs] = [sorted(left), sorted(right)];
-    for (let [at, there] = [0, 0]; at < ours.length || there < theirs.length; ) {
+    for (let [at, there] = [0, 0]; at < ours.length || there < theirs.length;) {
       const [one, other] = [ours[at], theirs[there]];
       const order = one === undefined ? 1 : other === undefined ? -1 : compared(one, other);
       if (this.#asked.debug && one !== undefined && other !== undefined)
@@ -212,7 +212,7 @@ function everyDepth(comparison: Comparison): number {
 /** As there, a depth that was jumped to is still the current one. */
 async function ask(comparison: Comparison, lines: Typed): Promise<number> {
   const last = comparison.depths - 1;
-  for (let depth = 0; depth <= last; ) {
+  for (let depth = 0; depth <= last;) {
     print(`Current depth is ${depth}\n${MENU}`);
     const typed = await lines.next();
     if (typed === undefined) return Exit.FAILED;

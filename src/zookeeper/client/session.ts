@@ -17,15 +17,7 @@ import type { Endpoint } from '../../host/host.js';
 import { ErrorCode } from '../../wire/zookeeper/error-code.js';
 
 export type SessionState =
-  | 'idle'
-  | 'waiting'
-  | 'connecting'
-  | 'handshaking'
-  | 'connected'
-  | 'closing'
-  | 'closed'
-  | 'expired'
-  | 'authFailed';
+  'idle' | 'waiting' | 'connecting' | 'handshaking' | 'connected' | 'closing' | 'closed' | 'expired' | 'authFailed';
 
 export type SessionEvent = 'SyncConnected' | 'ConnectedReadOnly' | 'Disconnected' | 'Expired' | 'AuthFailed' | 'Closed';
 

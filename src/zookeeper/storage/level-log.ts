@@ -94,7 +94,7 @@ async function copyTxns({ disk }: Host, store: OldStore, path: string, directory
 
 function txnsOf(value: Buffer, place: string): Txn[] {
   const txns: Txn[] = [];
-  for (let at = 0; at < value.length; ) {
+  for (let at = 0; at < value.length;) {
     const from = at + RECORD_HEADER_BYTES;
     const bytes = value.subarray(from, from > value.length ? from : from + value.readUInt32BE(at + 4));
     if (bytes.length === 0 || value.readUInt32BE(at) !== crc32(bytes))

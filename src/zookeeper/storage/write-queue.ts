@@ -11,9 +11,7 @@ import { Distribution } from '../latency.js';
 import type { TxnLog } from './txn-log.js';
 
 type Queued =
-  | { readonly append: readonly Txn[] }
-  | { readonly work: () => Promise<void> }
-  | { readonly durable: () => void };
+  { readonly append: readonly Txn[] } | { readonly work: () => Promise<void> } | { readonly durable: () => void };
 
 export class WriteQueue {
   /** Transactions that one sync has made durable. */

@@ -86,7 +86,7 @@ export class WatchTable {
       }
     }
     if (this.#recursive > 0 && type !== WatchEventType.NodeChildrenChanged) {
-      for (let at = path; at !== '/' && at !== ''; ) {
+      for (let at = path; at !== '/' && at !== '';) {
         const slash = at.lastIndexOf('/');
         at = slash <= 0 ? '/' : at.slice(0, slash);
         for (const [watcher, modes] of this.#byPath.get(at) ?? [])

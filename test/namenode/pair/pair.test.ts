@@ -14,9 +14,7 @@ interface Write {
 }
 
 type NameNodeEffect =
-  | HaEffect
-  | { readonly type: 'answered'; readonly call: number }
-  | { readonly type: 'refused'; readonly call: number };
+  HaEffect | { readonly type: 'answered'; readonly call: number } | { readonly type: 'refused'; readonly call: number };
 
 /** A NameNode that is nothing but its HA state, and the gate in front of it. */
 class NameNodeStandIn implements Machine<HaInput | Write, NameNodeEffect> {

@@ -96,7 +96,7 @@ export function drawNetworkOperations(seed) {
   const random = new SeededRandom(seed, 1);
   const pick = (values) => values[random.below(values.length)];
   const operations = [];
-  for (let active = 1; operations.filter(isNetworkFault).length < FAULTS; ) {
+  for (let active = 1; operations.filter(isNetworkFault).length < FAULTS;) {
     const next = pick([1, 2]);
     operations.push(...drawEpisode(active, next, operations.length + 1, pick));
     active = next;

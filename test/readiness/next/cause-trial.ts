@@ -32,7 +32,7 @@ async function inCopy(seed, work, options = {}) {
 
 /** Resolves with nothing once `holds` does, and otherwise with the last headline. */
 async function unless(cluster, holds, { limitMs = LIMIT_MS, meanwhile = async (_) => {} } = {}) {
-  for (let waitedMs = 0; ; ) {
+  for (let waitedMs = 0; ;) {
     const now = await observe(cluster);
     if (await holds(now)) return undefined;
     if (waitedMs > limitMs) return readinessLine(now, Infinity);

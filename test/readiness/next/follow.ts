@@ -44,7 +44,7 @@ export async function followNext({ halab, pass }, { mayFail = false, acceptsCure
       now = await check();
       if (keyOf(now) === keyOf(step)) return end('a command changes nothing');
     } else if (step.nextStep.startsWith('Wait')) {
-      for (let waitedMs = 0; keyOf(now) === keyOf(step); ) {
+      for (let waitedMs = 0; keyOf(now) === keyOf(step);) {
         if (waitedMs > WAIT_LIMIT_MS) return end('waiting does not help');
         const pauseMs = Math.max(typingMs, waitedMs / 2);
         await pass(pauseMs);

@@ -103,7 +103,7 @@ export class StubCluster {
   follow(host, words = '', suffix = '--yes') {
     const visits = [];
     let all = '';
-    for (let next = [host, `${this.script} ${words}`]; ; ) {
+    for (let next = [host, `${this.script} ${words}`]; ;) {
       visits.push(next);
       const result = this.type(next[0], `${next[1]} ${suffix}`);
       all += result.out;

@@ -14,7 +14,7 @@ import { during, mistakesIn, openSiege, type Conversation, type Siege } from './
 /** Each conversation begins as it should, and goes on with changed frames for as long as the server listens. */
 async function besiege(host: Host, endpoint: Endpoint, next: () => Conversation): Promise<void> {
   const { random } = host;
-  for (let sent = 0; sent < count; ) {
+  for (let sent = 0; sent < count;) {
     let isOver = false;
     const stream = host.net.connect(endpoint, { timeoutMs: 1000 }, { onData() {}, onClose: () => (isOver = true) });
     const frames = next();

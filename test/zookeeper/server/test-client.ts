@@ -23,7 +23,7 @@ export function packet(write: (w: ByteWriter) => void): Buffer {
 /** Cuts received bytes into packets. */
 export function packets(bytes: Buffer): Buffer[] {
   const found: Buffer[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const size = bytes.readInt32BE(at);
     found.push(bytes.subarray(at + 4, at + 4 + size));
     at += 4 + size;

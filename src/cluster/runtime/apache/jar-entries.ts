@@ -13,7 +13,7 @@ export function topLevelEntries(jar: string): readonly string[] {
   try {
     const entries = centralDirectory(jar);
     const names: string[] = [];
-    for (let at = 0; at < entries.length && entries.readUInt32LE(at) === ENTRY_SIGNATURE; ) {
+    for (let at = 0; at < entries.length && entries.readUInt32LE(at) === ENTRY_SIGNATURE;) {
       const name = entries.subarray(at + ENTRY_BYTES, at + ENTRY_BYTES + entries.readUInt16LE(at + 28));
       if (!name.includes(0x2f)) names.push(name.toString());
       at += ENTRY_BYTES + name.length + entries.readUInt16LE(at + 30) + entries.readUInt16LE(at + 32);

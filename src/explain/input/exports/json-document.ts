@@ -40,7 +40,7 @@ export async function readJsonDocument(chunks: Chunks, sink: EntrySink): Promise
     const chunk = isFirst && whole.toString('hex', 0, 3) === 'efbbbf' ? whole.subarray(3) : whole;
     isFirst = false;
     gapBytes += chunk.length;
-    for (let start = 0; start < chunk.length; ) {
+    for (let start = 0; start < chunk.length;) {
       const end = chunk.indexOf(NEWLINE, start) + 1;
       const part = chunk.subarray(start, end || undefined);
       // A Markdown fence or a comment can surround the document.

@@ -58,9 +58,7 @@ export type NumberedRequest = (
 ) & { readonly info: RequestInfo };
 
 export type WriterRequest =
-  | { readonly method: 'getJournalState' }
-  | { readonly method: 'newEpoch'; readonly epoch: bigint }
-  | NumberedRequest;
+  { readonly method: 'getJournalState' } | { readonly method: 'newEpoch'; readonly epoch: bigint } | NumberedRequest;
 
 /** call: a question to all nodes. write: the oldest edits that wait for a majority. */
 export type WriterTimer = 'call' | 'write';

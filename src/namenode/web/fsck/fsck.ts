@@ -148,7 +148,7 @@ class Fsck {
     if (this.#options.files) yield `${path} <dir>\n`;
     this.#directories++;
     if (this.#snapshottable.has(path)) yield* this.#directory(joined(path, '.snapshot'));
-    for (let startAfter: Buffer = Buffer.alloc(0); ; ) {
+    for (let startAfter: Buffer = Buffer.alloc(0); ;) {
       const { dirList } = await this.#calls('getListing', { src: path, startAfter, needLocation: false }, this.#caller);
       const entries = dirList?.partialListing ?? [];
       for (const entry of entries)

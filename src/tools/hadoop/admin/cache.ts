@@ -49,7 +49,7 @@ function leftOver(name: string, words: readonly string[], { err }: AdminWorld, a
 
 async function directives(filter: CacheDirectiveInfoProto, { call }: AdminWorld): Promise<CacheDirectiveEntryProto[]> {
   const found: CacheDirectiveEntryProto[] = [];
-  for (let [prevId, more] = [0n, true]; more; ) {
+  for (let [prevId, more] = [0n, true]; more;) {
     const { elements, hasMore } = await call('listCacheDirectives', { prevId, filter });
     found.push(...elements);
     [prevId, more] = [elements.at(-1)?.info.id ?? prevId, hasMore && elements.length > 0];
@@ -243,7 +243,7 @@ export const cacheAdmin: AdminTool = {
       const stats = popFlag('-stats', words);
       if (leftOver('-listPools', words, world, true)) return 1;
       const rows: string[][] = [];
-      for (let [prevPoolName, more] = ['', true]; more; ) {
+      for (let [prevPoolName, more] = ['', true]; more;) {
         const { entries, hasMore } = await world.call('listCachePools', { prevPoolName });
         for (const { info, stats: of } of entries) {
           if (wanted !== undefined && info.poolName !== wanted) continue;

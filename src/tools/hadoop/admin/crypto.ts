@@ -38,7 +38,7 @@ export const crypto: AdminTool = {
     async '-listZones'(words, world) {
       if (leftOver(words, world)) return 1;
       const rows: string[][] = [];
-      for (let [id, more] = [0n, true]; more; ) {
+      for (let [id, more] = [0n, true]; more;) {
         const { zones, hasMore } = await world.call('listEncryptionZones', { id });
         rows.push(...zones.map((zone) => [zone.path, zone.keyName]));
         [id, more] = [zones.at(-1)?.id ?? id, hasMore && zones.length > 0];

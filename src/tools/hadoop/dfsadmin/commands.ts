@@ -159,7 +159,7 @@ async function listOpenFiles(admin: Admin, words: readonly string[]): Promise<nu
   const row = (host: string, client: string): string => `${host.padEnd(20)}\t${client.padEnd(20)}\t`;
   out(`${row('Client Host', 'Client Name')}Open File Path`);
   try {
-    for (let [id, more] = [0n, true]; more; ) {
+    for (let [id, more] = [0n, true]; more;) {
       const { entries, hasMore } = await admin.ask(fs, 'listOpenFiles', { id, types: [type], path });
       for (const { clientMachine, clientName, path: file } of entries)
         out(`${row(clientMachine, clientName)}${file.padStart(20)}`);

@@ -82,7 +82,7 @@ export function options(words: string[], format: Format): Options {
   const { least, most = Infinity, flags = [], valued = [], lenient } = format;
   const found = new Set<string>();
   const values = new Map<string, string>();
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const word = words[at]!;
     if (!word.startsWith('-') || word === '-') break;
     const option = word.slice(1);

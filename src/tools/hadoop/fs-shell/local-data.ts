@@ -50,7 +50,7 @@ export function localData(told: <T>(work: () => Promise<T>) => Promise<T>): File
 }
 
 async function* pieces(handle: FileHandle, from: number, to: number): AsyncGenerator<Buffer> {
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const piece = Buffer.allocUnsafe(Math.min(PIECE, to - at));
     const { bytesRead } = await handle.read(piece, 0, piece.length, at);
     if (bytesRead === 0) return;
@@ -98,7 +98,7 @@ function sinkOf(handle: FileHandle, sumsPath: string | undefined): Sink {
   return {
     async write(bytes) {
       sums?.add(bytes);
-      for (let at = 0; at < bytes.length; ) at += (await handle.write(bytes, at)).bytesWritten;
+      for (let at = 0; at < bytes.length;) at += (await handle.write(bytes, at)).bytesWritten;
     },
     async close() {
       await handle.close();
@@ -125,7 +125,7 @@ class Sums {
   }
 
   add(bytes: Uint8Array): void {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const end = Math.min(bytes.length, at + this.#perSum - this.#length);
       this.#sum = crc32(bytes.subarray(at, end), this.#sum);
       this.#length += end - at;

@@ -87,7 +87,7 @@ export function viewFs(options: ViewFsOptions): FileSystem {
     if (fallback === undefined) return [];
     const at = await beyond(fallback, path);
     const found: HdfsFileStatusProto[] = [];
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       const startAfter = found.at(-1)?.path ?? Buffer.alloc(0);
       const { dirList } = await at.fs.call('getListing', { src: at.path, startAfter, needLocation: false });
       found.push(...(dirList?.partialListing ?? []));

@@ -24,7 +24,7 @@ export function layoutVersionOf(file: Buffer): number {
 /** With `recover`, what cannot be read is passed over; otherwise it throws LabError once what precedes it is out. */
 export function* readBinaryEdits(file: Buffer, recover: boolean): Generator<TxOp> {
   const layout = layoutIn(file);
-  for (let at = SEGMENT_HEADER_SIZE; ; ) {
+  for (let at = SEGMENT_HEADER_SIZE; ;) {
     const read = readFrame(file, at);
     try {
       if (read.kind === 'end' || read.kind === 'padding') return;

@@ -149,7 +149,7 @@ function underConstruction(section: Section, write: Write): void {
 
 function snapshotDiffs(section: Section, write: Write, image: Image): void {
   write('<SnapshotDiffSection>');
-  for (; section.more; ) {
+  for (; section.more;) {
     const { type, inodeId, numOfDiff = 0 } = section.next(SnapshotDiffSection_DiffEntry);
     const isFile = type === SnapshotDiffSection_DiffEntry_Type.FILEDIFF;
     const entry = isFile ? 'fileDiffEntry' : 'dirDiffEntry';

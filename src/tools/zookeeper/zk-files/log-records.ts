@@ -26,7 +26,7 @@ export function headerOf(file: Buffer): Buffer | undefined {
 
 /** Up to the zeros behind the last one, or where the file ends within one. */
 export function* recordsOf(file: Buffer): Generator<LogRecord> {
-  for (let at = HEADER_BYTES; at + RECORD_HEADER_BYTES <= file.length; ) {
+  for (let at = HEADER_BYTES; at + RECORD_HEADER_BYTES <= file.length;) {
     const begin = at + RECORD_HEADER_BYTES;
     const length = file.readInt32BE(at + 8);
     const end = begin + length;

@@ -24,8 +24,7 @@ export function encodeSegmentHeader(layoutVersion: number): Buffer {
 export const SEGMENT_HEADER: Buffer = encodeSegmentHeader(EDITS_LAYOUT_VERSION);
 
 export type SegmentHeader =
-  | { readonly ok: true; readonly layoutVersion: number }
-  | { readonly ok: false; readonly reason: string };
+  { readonly ok: true; readonly layoutVersion: number } | { readonly ok: false; readonly reason: string };
 
 /**
  * Looks at the start of a file; never throws. A bad header means that the file holds no transaction that can be
