@@ -44,6 +44,8 @@ export default defineConfig(({ mode }) => ({
     teardownTimeout: 10_000,
     // Tiers run one after the other.
     projects: Object.entries(tiers).map(([name, tier], groupOrder) => ({
+      // Otherwise this file is evaluated again for each tier.
+      extends: false,
       root: common.root,
       plugins: [importCompiled],
       test: {

@@ -19,14 +19,15 @@ function resolve(packages, from, name) {
   return resolve(packages, from.slice(0, Math.max(0, from.lastIndexOf('/node_modules/'))), name);
 }
 
-/** Returns the paths of the packages with these names, of their dependencies, and of their binaries. */
+/** Returns the paths of the packages with these names, of their dependencies and peers, and of their binaries. */
 export function neededPackages(packages, names, platform = thisPlatform()) {
   const needed = new Set(names.map((name) => resolve(packages, '', name)));
   for (const from of needed) {
-    const { dependencies, optionalDependencies } = packages[from] ?? {};
+    const { dependencies, optionalDependencies, peerDependencies = {}, peerDependenciesMeta } = packages[from] ?? {};
     const pathsOf = (ranges = {}) => Object.keys(ranges).map((name) => resolve(packages, from, name));
     const binaries = pathsOf(optionalDependencies).filter((path) => isBinaryFor(platform, packages[path]));
-    for (const path of [...pathsOf(dependencies), ...binaries]) needed.add(path);
+    const peers = Object.entries(peerDependencies).filter(([name]) => !peerDependenciesMeta?.[name]?.optional);
+    for (const path of [...pathsOf({ ...dependencies, ...Object.fromEntries(peers) }), ...binaries]) needed.add(path);
   }
   return [...needed];
 }

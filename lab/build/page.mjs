@@ -6,6 +6,13 @@ import { bundledLicenses } from './licenses.mjs';
 
 const OUTPUT = { format: 'iife', comments: false, minify: true };
 
+/**
+ * Shows commander that there is no terminal and no colour. It uses files and child processes only for executable
+ * subcommands, which halab does not have.
+ */
+const NO_TERMINAL = `export default { env: {}, stdout: {}, stderr: {} };
+export const stripVTControlCharacters = (text) => text;`;
+
 /** A browser cannot load a module later, so an import that is not bundled must fail the build. */
 function onLog(level, log, report) {
   report(['UNRESOLVED_IMPORT', 'MISSING_GLOBAL_NAME'].includes(log.code) ? 'error' : level, log);
@@ -38,8 +45,12 @@ function buildWorker(root, to) {
     name: 'commander-shims',
     resolveId: {
       filter: { id: /^node:(child_process|events|fs|process|util)$/ },
-      handler: (_, importer) => (/node_modules[\\/]commander[\\/]/.test(importer) ? shim('commander.ts') : null),
+      handler(id, importer) {
+        if (!/node_modules[\\/]commander[\\/]/.test(importer)) return null;
+        return id === 'node:events' ? shim('events.ts') : '\0no-terminal';
+      },
     },
+    load: { filter: { id: /no-terminal$/ }, handler: () => NO_TERMINAL },
   };
   return build({
     cwd: root,

@@ -5,7 +5,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { API, SignatureKind, SymbolFlags, TypeFlags } from 'typescript/unstable/sync';
+import { API, SignatureKind, SymbolFlags, TypeFlags } from 'typescript/sync';
 import { root } from './releases.js';
 
 /** A program reads results and writes arguments. A type that it only names may be used either way. */

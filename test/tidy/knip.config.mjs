@@ -11,7 +11,7 @@ export default {
     ...programs.map((path) => `${path}!`),
     // lab/build/page.mjs bundles these.
     'src/learn/page/{browser,worker}/main.ts!',
-    'src/learn/page/worker/shims/{buffer,commander,crypto,globals,module,zlib}.ts!',
+    'src/learn/page/worker/shims/{buffer,crypto,events,globals,module,zlib}.ts!',
     'src/wire/hadoop/proto/*.mjs',
     '{.ci,lab}/*.mjs',
     'vitest.config.ts',

@@ -22,10 +22,8 @@ function isUsedIndirectly(type: string, file: string, name: string): boolean {
   // Tools load configurations and reporters by path. style.test.ts forbids default exports in src/.
   if (name === 'default') return true;
   if (!file.startsWith('src/learn/page/worker/shims/')) return false;
-  // The bundler substitutes a shim for the Node module of the same name, for commander's imports, or for the globals.
+  // The bundler substitutes a shim for the Node module of the same name, or for Node's globals.
   const shim = basename(file, '.ts');
-  if (shim === 'commander')
-    return readFileSync(join(root, 'node_modules/commander/lib/command.js'), 'utf8').includes(`import { ${name} }`);
   return name in (isBuiltin(shim) ? createRequire(import.meta.url)(shim) : globalThis);
 }
 

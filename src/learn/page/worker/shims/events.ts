@@ -1,4 +1,4 @@
-/** The parts of Node's modules that commander uses in the page's worker. */
+/** The part of `node:events` that commander uses in the page's worker. */
 type Listener = (...args: unknown[]) => void;
 
 export class EventEmitter {
@@ -17,9 +17,3 @@ export class EventEmitter {
     return this.#listeners.get(name)?.length ?? 0;
   }
 }
-
-/** The page's help has no colours. */
-export const stripVTControlCharacters = (text: string): string => text;
-
-/** As `node:process`, it shows that there is no terminal. Only executable subcommands use files and child processes. */
-export default { env: {}, stdout: {}, stderr: {} };
