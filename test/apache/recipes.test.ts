@@ -40,7 +40,7 @@ const STDIO = ['pipe', 'pipe', 'inherit'] as const satisfies StdioOptions;
 const kazooLock =
   (...patterns: readonly string[]): Start =>
   async (server, path) => {
-    const packages = await pythonPackages('kazoo==2.10.0');
+    const packages = await pythonPackages('kazoo==2.11.0');
     if (packages === undefined) throw new Error('python3 has no pip here, which brings kazoo');
     const env = { ...process.env, PYTHONPATH: packages };
     return spawn('python3', ['-c', KAZOO, server, path, ...patterns], { env, stdio: STDIO });

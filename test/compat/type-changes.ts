@@ -128,7 +128,7 @@ export function typeChanges(dir, files) {
   writeFileSync(config, JSON.stringify({ compilerOptions, files }));
   const api = new API({ cwd: dir });
   try {
-    const [{ program, checker }] = api.updateSnapshot({ openProject: config }).getProjects();
+    const [{ program, checker }] = api.createSnapshot({ openProjects: [config] }).getProjects();
     const resolved = (symbol) => (symbol.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
     const [old, today] = files.map((file) => {
       const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)));

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { pythonPackages } from '../apache/python.js';
 import { root } from '../cluster/lab-fixture.js';
+import { USERS_JAVA } from '../setup/jdk.js';
 import { examples, shell } from './shell.js';
 
 async function pythonFor(example) {
@@ -24,11 +25,12 @@ test('Go', async () => {
 });
 
 test('JUnit', async () => {
-  // Maven writes beside the sources. Hadoop's jars come from the local repository, which test/apache also uses.
+  // Maven writes beside the sources.
   const copy = join(root, '.cache/examples/junit');
   rmSync(copy, { recursive: true, force: true });
   cpSync(join(examples, 'junit'), copy, { recursive: true });
-  expect(await shell(copy, 'mvn -B -ntp test')).toContain('Tests run: 2, Failures: 0, Errors: 0, Skipped: 0');
+  const env = { ...USERS_JAVA, PATH: `${join(root, 'lab/bin')}:${USERS_JAVA.PATH}` };
+  expect(await shell(copy, 'mvn -B -ntp test', env)).toContain('Tests run: 2, Failures: 0, Errors: 0, Skipped: 0');
 });
 
 test('the Python and Go workloads run on a healthy lab', async () => {

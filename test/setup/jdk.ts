@@ -10,10 +10,12 @@ const home = (existsSync(JDKS) ? readdirSync(JDKS) : [])
   .map((name) => join(JDKS, name))
   .findLast((each) => existsSync(join(each, 'bin', 'javac')));
 
-// This is the Java of a user who has selected none.
-process.env.TESTS_DEFAULT_JAVA_PATH ??= process.env.PATH;
+process.env.TESTS_USERS_JAVA ??= JSON.stringify({ PATH: process.env.PATH, JAVA_HOME: process.env.JAVA_HOME ?? '' });
 
-if (home !== undefined) {
+/** The variables that select the machine's own Java again, for what also has to run on the current release. */
+export const USERS_JAVA = JSON.parse(process.env.TESTS_USERS_JAVA);
+
+if (home !== undefined && process.env.JAVA_HOME !== home) {
   process.env.JAVA_HOME = home;
   process.env.PATH = `${join(home, 'bin')}${delimiter}${process.env.PATH}`;
 }

@@ -65,7 +65,7 @@ export class Operator {
   async play(id: string, ...options: string[]): Promise<Outcome> {
     const directory = join(WORK, id);
     await this.#halab(id, '--ansible', directory);
-    const packages = await pythonPackages('ansible-core==2.19.15');
+    const packages = await pythonPackages('ansible-core==2.22.1');
     if (packages === undefined) throw new Error('Ansible is installed with pip, which is missing. Run .ci/install.');
     const program = ['python3', join(packages, 'bin/ansible-playbook'), '--user', 'admin'];
     const files = ['-i', join(directory, 'inventory.yml'), join(directory, 'playbook.yml')];

@@ -129,7 +129,7 @@ class Shell extends Worker {
 export async function startWorkers(servers: string, jaas: string, directory: string): Promise<Worker[]> {
   const source = (name: string): string => fileURLToPath(new URL(`../java/${name}.java`, import.meta.url));
   const [packages, go, plain, curator] = await Promise.all([
-    pythonPackages('kazoo==2.10.0', 'pure-sasl==0.6.2'),
+    pythonPackages('kazoo==2.11.0', 'pure-sasl==0.6.2'),
     goProgram('zookeeper'),
     javac([source('ZooWorker')], 'zk'),
     javac([source('CuratorWorker')], 'hadoop'),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Gives each test a private lab. The lab stops and removes itself when its standard input closes, so nothing is left
- * even if the JVM is killed. Copy this file into your project; it needs JUnit 5 and hadoop-common, which brings Jackson.
+ * even if the JVM is killed. Copy this file into your project; it needs JUnit 6, hadoop-common and Jackson 2.
  */
 public final class HalabExtension implements BeforeEachCallback, AfterEachCallback {
   private final String[] options;
