@@ -99,6 +99,13 @@ async function hasOnlyHastenedElection(run, fault, gap, runWithout, isShorter) {
   return !isShorter(downMsIn(await runWithout([], 0, repair), gap));
 }
 
+/** The old active can serve again while it is being fenced. An earlier delay of that failover is listed only once. */
+function isListedEarlier({ fences }, { names }, gap, listed) {
+  const earlier = listed.findLast(({ toMs }) => toMs <= gap.fromMs);
+  const spansBoth = ({ fromMs, toMs }) => fromMs < earlier?.toMs && toMs > gap.fromMs;
+  return fences.some(spansBoth) && names.some((name) => earlier.causes.includes(name));
+}
+
 /**
  * Which ZKFC wins a free lock, and which server a ZKFC talks to, depends on random numbers that any fault shifts. So a
  * verdict is due to chance if the run without the fault contradicts it with other random numbers. If the run with all
@@ -152,7 +159,7 @@ export async function* complaintsAboutFaults(run, listed, runWithout, onChance =
       const isOwn = (name) => name === fault.names[0] || run.injected.every(({ names }) => names[0] !== name);
       const isNamed = fault.names.some((name) => named.includes(name) && isOwn(name));
       const isWrong = isNamed ? isUnchanged : isShorter;
-      if (!isWrong(withoutMs)) continue;
+      if (!isWrong(withoutMs) || (!isNamed && isListedEarlier(run, fault, gap, listed))) continue;
       if (await (isNamed ? isRedundant : hasOnlyMovedActive)(run, fault, gap, runWithout)) continue;
       if (isNamed && isShorter(downMsIn(await runWithout([], 0, earlyRepairOf(run, fault, gap)), gap))) continue;
       if (!isNamed && (await hasOnlyHastenedElection(run, fault, gap, runWithout, isShorter))) continue;
