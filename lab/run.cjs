@@ -1,9 +1,11 @@
 // The launcher of every command: checks Node, builds the programs if they are missing or outdated, and runs one. It is
 // CommonJS, because scripts run hundreds of short commands, and Node's loader of ES modules would slow each of them.
 'use strict';
-const { exitIfUnsupported, isBuildOutdated } = require('./node-version.cjs');
+const { exitIfUnsupported, isBuildOutdated, nodeProblem } = require('./node-version.cjs');
 
-exitIfUnsupported();
+const labsNode = process.env.HALAB_NODE || process.execPath;
+const needsLabsNode = nodeProblem() !== undefined && labsNode !== process.execPath;
+if (!needsLabsNode) exitIfUnsupported();
 
 const { closeSync, existsSync, openSync } = require('node:fs');
 const { dirname, join } = require('node:path');
@@ -36,6 +38,7 @@ process.once('beforeExit', () => process.listenerCount('beforeExit') === 0 && pr
 
 /** `name` is a program of lab/build/bundle.mjs that exports `main(argv)`. */
 async function run(name, argv = process.argv.slice(2)) {
+  if (needsLabsNode) return require('./other-node.cjs')(labsNode);
   const program = join(root, 'dist', 'bundle', `${name}.js`);
   if (!existsSync(program) || isBuildOutdated()) {
     const { spawnSync } = require('node:child_process');

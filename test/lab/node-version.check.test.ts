@@ -17,6 +17,19 @@ test.each(['README.md', 'CONTRIBUTING.md'])('%s states the same versions', (page
   expect(readFileSync(join(root, page), 'utf8')).toContain(required);
 });
 
+const pretend = `data:text/javascript,Object.defineProperty(process, 'versions', { value: { node: '22.1.0' } })`;
+const inLab = { cwd: root, env: { ...process.env, HALAB_NODE: process.execPath } };
+const elsewhere = ['--import', `${pretend};process.execPath='/usr/bin/old-node'`];
+
+test.each([
+  [['lab/bin/hdfs', 'version'], 0, /^Hadoop/],
+  [['lab/run.cjs', 'hadoop', 'version'], 0, /^Hadoop/],
+  [['lab/bin/halab', 'no such command'], 2, /no such command/],
+])("in a lab, an old Node hands %j to the lab's", (args, code, output) => {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...elsewhere, ...args], inLab);
+  expect([status, `${stdout}${stderr}`]).toEqual([code, expect.stringMatching(output)]);
+});
+
 test.each([
   ['lab/bin/halab', 'doctor'],
   ['lab/bin/hdfs', 'version'],
@@ -25,7 +38,6 @@ test.each([
   ['lab/setup.mjs'],
   ['dist/bundle/index.js'],
 ])('%s refuses Node 22.1', (...args) => {
-  const pretend = `data:text/javascript,Object.defineProperty(process, 'versions', { value: { node: '22.1.0' } })`;
   const { status, stdout, stderr } = spawnSync(process.execPath, ['--import', pretend, ...args], { cwd: root });
   expect([status, `${stdout}`]).toEqual([1, '']);
   expect(`${stderr}`).toContain('halab: Node 22.1.0 is not supported');
