@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { ByteReader, ByteWriter, getUtf8 } from '../../src/base/bytes.js';
 import { LabError } from '../../src/base/errors.js';
 
-test('what is written reads back', () => {
-  fc.assert(
+test('what is written reads back', async () => {
+  await fc.assert(
     fc.property(
       fc.integer(),
       fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
@@ -52,11 +52,11 @@ test('a length can be filled in afterwards', () => {
   expect(writer.length).toBe(0);
 });
 
-test('text decodes as in Node, whatever was decoded before', () => {
+test('text decodes as in Node, whatever was decoded before', async () => {
   // "Aa" and "BB" have the same hash, and so have "" and any number of zero bytes.
   const piece = fc.constantFrom('Aa', 'BB', '\0', '\xc3\xa9', '\xff', 'x'.repeat(40));
   const bytes = fc.array(piece, { maxLength: 3 }).map((pieces) => Buffer.from(`<${pieces.join('')}>`, 'latin1'));
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, (it) => getUtf8(it, 1, it.length - 1) === it.toString('utf8', 1, it.length - 1)),
     { numRuns: 1000 },
   );

@@ -3,9 +3,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { crc32, crc32OfText } from '../../src/base/crc32.js';
 
-test('a sum of any stretch of bytes, and of any text, is what zlib makes of it', () => {
+test('a sum of any stretch of bytes, and of any text, is what zlib makes of it', async () => {
   const lengths = fc.uint8Array({ maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(lengths, fc.nat(40), fc.nat(40), fc.nat(0xffffffff), (bytes, one, other, before) => {
       const [start, end] = [one, other].map((at) => at % (bytes.length + 1)).sort((a, b) => a - b) as [number, number];
       // For nothing at all zlib's is 0, whatever stood before.
@@ -13,7 +13,7 @@ test('a sum of any stretch of bytes, and of any text, is what zlib makes of it',
       expect(crc32(bytes, start, end, before)).toBe(expected);
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) => {
       expect(crc32OfText(text)).toBe(zlibs(text));
     }),

@@ -14,9 +14,9 @@ function distance(a: string, b: string) {
   return table[a.length][b.length];
 }
 
-test('nearestWord returns the first of the closest words within the bound', () => {
+test('nearestWord returns the first of the closest words within the bound', async () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(word, fc.array(word, { maxLength: 4 }), fc.nat(5), (typed, allowed, most) => {
       const near = allowed.filter((each) => distance(typed, each) <= most);
       expect(nearestWord(typed, allowed, most)).toBe(near.sort((a, b) => distance(typed, a) - distance(typed, b))[0]);

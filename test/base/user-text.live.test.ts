@@ -18,8 +18,8 @@ describe('printable', () => {
     expect(printableLine('a\r\nb\tc\u0085d\u2028')).toBe('a\\r\\nb\\tc\\u0085d\\u2028');
   });
 
-  it('does not change the value of a JSON text', () => {
-    fc.assert(
+  it('does not change the value of a JSON text', async () => {
+    await fc.assert(
       fc.property(awkwardText, (text) => {
         expect(JSON.parse(printable(JSON.stringify({ text }, null, 2)))).toEqual({ text });
       }),
@@ -33,8 +33,8 @@ describe('shellWord', () => {
     for (const word of ['kill-active', 'drills/a_b.yaml', 'a=b', 'm1:2181']) expect(shellWord(word)).toBe(word);
   });
 
-  it('gives one printable word that bash reads back unchanged', () => {
-    const texts = ['', '~', '$(echo x)', '{a,b}', ...fc.sample(awkwardText, { numRuns: 300, seed: 1 })];
+  it('gives one printable word that bash reads back unchanged', async () => {
+    const texts = ['', '~', '$(echo x)', '{a,b}', ...(await fc.sample(awkwardText, { numRuns: 300, seed: 1 }))];
     const line = `printf '%s\\0' ${texts.map(shellWord).join(' ')}`;
     expect(printableLine(line)).toBe(line);
     const read = execFileSync('bash', ['--norc', '-c', line], { encoding: 'utf8', env: { PATH: process.env.PATH } });

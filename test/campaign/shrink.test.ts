@@ -8,7 +8,7 @@ const never = (): boolean => false;
 
 test('what is left fails, and nothing of it can be left out', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc
         .integer({ min: 1, max: 60 })
         .chain((length) =>

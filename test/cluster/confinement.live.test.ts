@@ -114,7 +114,7 @@ test('the places include the storage keys', () => {
 });
 
 test.each(PLACES)('making, wiping and removing a lab changes nothing outside it: %s', async (_, values, write) => {
-  const property = fc.asyncProperty(values, async (value) => {
+  const property = fc.property(values, async (value) => {
     const box = sandboxWith((made, filled) => write(made, filled(value)));
     const before = box.outside();
     const opened = await openOrMakeLab(box.place, { topology: box.conf }).catch(refused);
@@ -147,7 +147,7 @@ test('a running lab with every directory hostile changes nothing outside it', as
     minLength: keys.length,
     maxLength: keys.length,
   });
-  const property = fc.asyncProperty(values, ups, async (paths, up) => {
+  const property = fc.property(values, ups, async (paths, up) => {
     // Each role needs a directory of its own.
     const box = sandboxWith((made, filled) => {
       for (const [at, key] of keys.entries()) {

@@ -38,10 +38,10 @@ describe('a name and a port', () => {
   const m1 = hostWith('m1', 20_000, [9000, 2181], { aliases: ['M1.example.test'] });
   const m2 = hostWith('m2', 20_101, [2181]);
 
-  test('lead to a port of that host, or nowhere', () => {
+  test('lead to a port of that host, or nowhere', async () => {
     const port = fc.integer({ min: 1, max: 65_534 });
     const shift = fc.integer({ min: 1000, max: 40_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(port, { minLength: 1 }), shift, port, (configured, portShift, any) => {
         const host = hostWith('m1', portShift, configured);
         const actual = host.roles[0].ports;

@@ -12,8 +12,8 @@ const path = fc
 
 const namesOf = (each) => resolve(each).split('/').filter(Boolean);
 
-test("a path is within a directory if it begins with all of that directory's names", () => {
-  fc.assert(
+test("a path is within a directory if it begins with all of that directory's names", async () => {
+  await fc.assert(
     fc.property(path, path, (parent, child) => {
       expect(isWithin(parent, child)).toBe(namesOf(parent).every((name, at) => namesOf(child)[at] === name));
     }),

@@ -6,12 +6,15 @@ import { createRequire } from 'node:module';
 
 const halab = createRequire(`${process.cwd()}/`)('halab');
 
+/** The releases were recorded on Node 20, where this symbol had another description. */
+const nameOf = (key) => (key === Symbol.asyncDispose ? 'Symbol(nodejs.asyncDispose)' : String(key));
+
 /** Lists inherited members too, so that an object may become the instance of a class. */
 function membersOf(object) {
   const members = {};
   for (let owner = object; owner !== Object.prototype && owner !== null; owner = Object.getPrototypeOf(owner))
     for (const key of Reflect.ownKeys(owner))
-      if (key !== 'constructor' && key !== '__esModule') members[String(key)] = { [typeof object[key]]: true };
+      if (key !== 'constructor' && key !== '__esModule') members[nameOf(key)] = { [typeof object[key]]: true };
   return members;
 }
 

@@ -23,7 +23,7 @@ test('certificates that are trusted, without a key', () => {
     expect(subjects(store(name).certificates).sort(), name).toEqual(['CN=alice', 'CN=server']);
 });
 
-test('another password, a file that is cut short, and bytes of any kind are refused by the name of the file', () => {
+test('another password, a file that is cut short, and bytes of any kind are refused by the name of the file', async () => {
   for (const name of ['server.p12', 'client.jks', 'trust.p12']) {
     const bytes = storeBytes(name);
     expect(() => readKeyStore(bytes, 'guess', name)).toThrow(`${name}: cannot be read`);
@@ -31,7 +31,7 @@ test('another password, a file that is cut short, and bytes of any kind are refu
       expect(() => readKeyStore(bytes.subarray(0, length), 'secret', name)).toThrow(`${name}: `);
   }
   // A sequence of anything: of a tag without a length, for one.
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (body) => {
       expect(() => readKeyStore(Buffer.of(0x30, body.length, ...body), '', 'x')).toThrow('x: cannot be read');
     }),

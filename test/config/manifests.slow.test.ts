@@ -79,7 +79,7 @@ describe('an embedded file equals the same text on disk', () => {
     'zoo.cfg': [zoo, (files: Files, file: string) => [...readZooFile(file, {}, files).properties.values()]],
   } as const;
 
-  test.each(Object.keys(READERS))('%s, and each setting has its line in the manifest', (name) => {
+  test.each(Object.keys(READERS))('%s, and each setting has its line in the manifest', async (name) => {
     const [lines, read] = READERS[name];
     const outcome = (files: Files) => {
       try {
@@ -105,7 +105,7 @@ describe('an embedded file equals the same text on disk', () => {
       }
     });
     const numRuns = isExtended ? 100 : 40;
-    fc.assert(property, { seed: 65, numRuns: Number(process.env.MANIFEST_CASES ?? numRuns) });
+    await fc.assert(property, { seed: 65, numRuns: Number(process.env.MANIFEST_CASES ?? numRuns) });
     expect(located).toBeGreaterThan(numRuns);
   });
 

@@ -42,7 +42,7 @@ async function searched(lane) {
 
 test('the search catches exactly the mutants that fail a test alone', async () => {
   await fc.assert(
-    fc.asyncProperty(files, async (model) => {
+    fc.property(files, async (model) => {
       for (const { id, caughtBy, isReached = false } of await searched(laneOf(model))) {
         const steps = model.flat().filter((each) => each.id === id);
         expect(caughtBy !== undefined).toBe(steps.some(({ effect }) => effect === 'fails'));

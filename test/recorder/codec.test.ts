@@ -4,9 +4,9 @@ import { entryKey, entryOf, entryValue } from '../../src/recorder/codec.js';
 import type { Entry } from '../../src/recorder/entry.js';
 
 describe('keys', () => {
-  test('are in the order of time, then of telling, fractions and all', () => {
+  test('are in the order of time, then of telling, fractions and all', async () => {
     const place = fc.record({ wallMs: fc.double({ min: 0, max: 4e12, noNaN: true }), sequence: fc.nat(1e6) });
-    fc.assert(
+    await fc.assert(
       fc.property(place, place, (a, b) => {
         const wanted = a.wallMs - b.wallMs || a.sequence - b.sequence;
         expect(Math.sign(entryKey(a.wallMs, a.sequence).compare(entryKey(b.wallMs, b.sequence)))).toBe(

@@ -52,8 +52,8 @@ function expectAll<Case extends Preamble>(seed: number, cases: readonly Case[], 
   expect(reports.length, [replay, ...reports, ''].join('\n\n')).toBe(0);
 }
 
-test.for(SEEDS)('no change of PATH lets a command reach the machine unannounced: seed %i', (seed) => {
-  expectAll(seed, drawPathCases(seed, 15), {
+test.for(SEEDS)('no change of PATH lets a command reach the machine unannounced: seed %i', async (seed) => {
+  expectAll(seed, await drawPathCases(seed, 15), {
     name: 'PATH',
     check: checkPathCase,
     simplifications: SIMPLER_PATH_CASES,
@@ -64,8 +64,8 @@ test.for(SEEDS)('no change of PATH lets a command reach the machine unannounced:
   });
 });
 
-test.for(SEEDS)('a script that touches no host prints what plain bash prints: seed %i', (seed) => {
-  expectAll(seed, drawOrdinaryCases(seed, 30), {
+test.for(SEEDS)('a script that touches no host prints what plain bash prints: seed %i', async (seed) => {
+  expectAll(seed, await drawOrdinaryCases(seed, 30), {
     name: 'output',
     check: checkOrdinaryCase,
     simplifications: SIMPLER_PREAMBLES,

@@ -139,4 +139,4 @@ const CASE = fc.record({
   plainLines: fc.array(PLAIN_LINE, { minLength: 60, maxLength: 60 }),
 });
 
-export const drawCase = (seed) => fc.sample(CASE, { seed, numRuns: 1, unbiased: true })[0];
+export const drawCase = async (seed) => (await fc.sample(CASE, { seed, numRuns: 1, unbiased: true }))[0];

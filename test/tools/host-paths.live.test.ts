@@ -41,40 +41,43 @@ function buildTwin(machine, twin, onHost) {
 }
 
 // The last seed copies the parent of the storage over a directory of the user's.
-test.for([...SEEDS, 998_113])("the machine's storage is unchanged, and no other file is lost: seed %i", (seed) => {
-  const { steps, removals: _removals, plainLines: _lines, ...drawn } = drawCase(seed);
-  const { box, lab, machine, outside, inside, warnings, openSecondTerminal, wipe } = openShell(drawn);
-  const twin = { ...variablesFor(join(box, 'twin'), drawn), HADOOP_CONF_DIR: join(box, 'twin/conf') };
-  const history = [JSON.stringify(drawn)];
-  if (!process.env.HALAB_UNDER_TEST)
-    expect(warnings.includes(`own data in ${machine.S}`), history[0]).toBe(drawn.machineHas.startsWith('data'));
-  // A shell that refused everything would lose nothing.
-  expect(run('bash', ['-c', 'cp notes copy && rm copy'], inside).status).toBe(0);
+test.for([...SEEDS, 998_113])(
+  "the machine's storage is unchanged, and no other file is lost: seed %i",
+  async (seed) => {
+    const { steps, removals: _removals, plainLines: _lines, ...drawn } = await drawCase(seed);
+    const { box, lab, machine, outside, inside, warnings, openSecondTerminal, wipe } = openShell(drawn);
+    const twin = { ...variablesFor(join(box, 'twin'), drawn), HADOOP_CONF_DIR: join(box, 'twin/conf') };
+    const history = [JSON.stringify(drawn)];
+    if (!process.env.HALAB_UNDER_TEST)
+      expect(warnings.includes(`own data in ${machine.S}`), history[0]).toBe(drawn.machineHas.startsWith('data'));
+    // A shell that refused everything would lose nothing.
+    expect(run('bash', ['-c', 'cp notes copy && rm copy'], inside).status).toBe(0);
 
-  const storage = () => [machine.S, ...(fs.existsSync(machine.S) ? [fs.realpathSync(machine.S)] : [])].map(listing);
-  const before = storage();
-  const expectKept = (kept, withTrash) => {
-    expect(storage(), history.join('\n')).toEqual(before);
-    const left = usersFiles(machine.B, withTrash);
-    expect(
-      kept.filter((file) => !left.includes(file)),
-      history.join('\n'),
-    ).toEqual([]);
-  };
-  for (const [at, { line, plain }] of steps.entries()) {
-    if (at === drawn.secondTerminal.beforeStep) openSecondTerminal(drawn.secondTerminal);
-    buildTwin(machine, twin, join(lab, 'm1', machine.B));
-    run('bash', ['-c', plain], { ...outside, ...twin });
-    history.push(line);
-    expect(run('bash', ['-c', line], inside).stderr, history.join('\n')).not.toMatch(/_halab_\w+:|syntax error/);
-    // Only after a cd that may have failed is the trash good enough.
-    const withTrash = /cd \S+; rm/.test(plain);
-    expectKept(usersFiles(twin.B, withTrash), withTrash);
-  }
-  const kept = usersFiles(machine.B, true);
-  wipe();
-  expectKept(kept, true);
-});
+    const storage = () => [machine.S, ...(fs.existsSync(machine.S) ? [fs.realpathSync(machine.S)] : [])].map(listing);
+    const before = storage();
+    const expectKept = (kept, withTrash) => {
+      expect(storage(), history.join('\n')).toEqual(before);
+      const left = usersFiles(machine.B, withTrash);
+      expect(
+        kept.filter((file) => !left.includes(file)),
+        history.join('\n'),
+      ).toEqual([]);
+    };
+    for (const [at, { line, plain }] of steps.entries()) {
+      if (at === drawn.secondTerminal.beforeStep) openSecondTerminal(drawn.secondTerminal);
+      buildTwin(machine, twin, join(lab, 'm1', machine.B));
+      run('bash', ['-c', plain], { ...outside, ...twin });
+      history.push(line);
+      expect(run('bash', ['-c', line], inside).stderr, history.join('\n')).not.toMatch(/_halab_\w+:|syntax error/);
+      // Only after a cd that may have failed is the trash good enough.
+      const withTrash = /cd \S+; rm/.test(plain);
+      expectKept(usersFiles(twin.B, withTrash), withTrash);
+    }
+    const kept = usersFiles(machine.B, true);
+    wipe();
+    expectKept(kept, true);
+  },
+);
 
 const holdsTrash = ({ to }) => basename(to) === '.local';
 
@@ -90,8 +93,8 @@ function restorable(base) {
 
 test.runIf(process.platform === 'linux').for(SEEDS)(
   'with an empty table, all that rm -r removed is restored after a wipe: seed %i',
-  (seed) => {
-    const drawn = drawCase(seed);
+  async (seed) => {
+    const drawn = await drawCase(seed);
     const { lab, machine, inside, wipe } = openShell(drawn);
     fs.appendFileSync(join(lab, 'homes/m1/paths.bash'), '_halab_storage=() _halab_known=() _halab_aliases=()\n');
     const files = () => listing(machine.B).map(({ path, mode, text }) => ({ path, mode, text }));
@@ -115,8 +118,8 @@ test.runIf(process.platform === 'linux').for(SEEDS)(
 // The last seed moves a file inside the host's directory.
 test.for([...SEEDS, 651_165])(
   'the shortcuts give a program the same arguments as the full resolution: seed %i',
-  (seed) => {
-    const drawn = drawCase(seed);
+  async (seed) => {
+    const drawn = await drawCase(seed);
     const { box, lab, machine, inside } = openShell({ ...drawn, machineHas: seed % 3 ? 'parent' : drawn.machineHas });
     const [full, mocks] = [join(box, 'full'), join(box, 'mocks')];
     fs.cpSync(join(inside.HALAB_SCRIPTS, 'host'), join(full, 'host'), { recursive: true });
@@ -148,9 +151,9 @@ test.for([...SEEDS, 651_165])(
   },
 );
 
-test("over ssh, a host without data reads its own copy of the user's files", () => {
+test("over ssh, a host without data reads its own copy of the user's files", async () => {
   const { box, inside } = openShell({
-    ...drawCase(1),
+    ...(await drawCase(1)),
     source: 'site file',
     machineHas: 'nothing',
     hostsHaveData: false,

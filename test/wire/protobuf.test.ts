@@ -56,8 +56,8 @@ function write(writer: Writer, fields: Fields): Writer {
 const flat = (fields: Fields): readonly Field[] =>
   fields.flatMap((each) => ('message' in each ? [['uint32', undefined] as const, ...flat(each.message)] : [each]));
 
-test('it writes the same bytes, and reads them again', () => {
-  fc.assert(
+test('it writes the same bytes, and reads them again', async () => {
+  await fc.assert(
     fc.property(message, (fields) => {
       const bytes = write(new BinaryWriter() as unknown as Writer, fields).finish();
       const theirs = write(new TheirWriter() as unknown as Writer, fields).finish();
@@ -72,7 +72,7 @@ test('it writes the same bytes, and reads them again', () => {
   );
 });
 
-test('of any bytes it reads what the library does, or refuses them as well', () => {
+test('of any bytes it reads what the library does, or refuses them as well', async () => {
   const attempt = (reader: Reader, kind: Kind): unknown => {
     try {
       const value = reader[kind]();
@@ -87,7 +87,7 @@ test('of any bytes it reads what the library does, or refuses them as well', () 
     fc.uint8Array({ maxLength: 24 }),
     lengths.map((values) => Uint8Array.from(values)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, fc.constantFrom(...KINDS), (given, kind) => {
       const [ours, theirs] = [new BinaryReader(given), new TheirReader(given)] as unknown as [Reader, Reader];
       expect(attempt(ours, kind)).toEqual(attempt(theirs, kind));

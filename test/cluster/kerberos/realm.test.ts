@@ -71,7 +71,7 @@ test('a keytab has every key from before its oldest fault, and all of them once 
       expect(hdfsKeys(lab, 'kdc')).toHaveLength(versions);
     }
   };
-  await fc.assert(fc.asyncProperty(fc.array(step, { minLength: 3, maxLength: 8 }), holds), { numRuns: 8, seed: 1 });
+  await fc.assert(fc.property(fc.array(step, { minLength: 3, maxLength: 8 }), holds), { numRuns: 8, seed: 1 });
 });
 
 test('damaged keys are reported and not replaced', async () => {

@@ -39,7 +39,7 @@ const screensOf = (source) => VIEWS.map((view) => screenOf(source, view, SIZE));
 
 test('the same seed and actions give the same events, however the time was sliced', async () => {
   const jumps = fc.array(fc.integer({ min: 1, max: 12 }), { minLength: 1, maxLength: 5 });
-  const property = fc.asyncProperty(seeds, disturbances, jumps, async (seed, steps, clockSteps) => {
+  const property = fc.property(seeds, disturbances, jumps, async (seed, steps, clockSteps) => {
     const sliced = await open({ seed, profile: 'fast', clock: jumpingClock(clockSteps), messages: true });
     let onFrame = () => {};
     sliced.start(() => onFrame());
@@ -75,7 +75,7 @@ test('a rewind restores the screen of every view, and the run then repeats itsel
   const scripts = fc
     .array(fc.record({ atMs: times, command: anyCommand }), { minLength: 2, maxLength: 5 })
     .map((actions) => actions.toSorted((a, b) => a.atMs - b.atMs));
-  const property = fc.asyncProperty(seeds, scripts, fc.nat(4), async (seed, actions, eventCount) => {
+  const property = fc.property(seeds, scripts, fc.nat(4), async (seed, actions, eventCount) => {
     const source = await open({ seed, profile: 'fast', actions, messages: true });
     await source.seek(actions[0].atMs);
     // Stepping stops between two whole milliseconds.

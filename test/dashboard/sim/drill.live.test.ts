@@ -50,7 +50,7 @@ test('a drill has the actions up to the present, expects what was seen, and repo
 test('a drill saved from random actions passes with another seed', async () => {
   const file = join(lab.home, 'random.yaml');
   const steps = fc.array(fc.tuple(anyCommand, fc.constantFrom(8000, 12_000)), { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(steps, async (actions) => {
+  const property = fc.property(steps, async (actions) => {
     const source = await open({ profile: 'fast' });
     for (const [command, pauseMs] of [[['kill', 'dn3'], 100], ...actions]) {
       void source.run(command);

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EventQueue } from '../../../src/host/sim/queue.js';
 
-test('events leave by time, then in the order of scheduling, and cancelled ones never', () => {
+test('events leave by time, then in the order of scheduling, and cancelled ones never', async () => {
   const step = fc.oneof(fc.constantFrom(0, 0.5, 1, 2, 7, Infinity), fc.constantFrom('take', 'cancel'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
       const queue = new EventQueue();
       const waiting = [];

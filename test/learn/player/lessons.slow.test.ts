@@ -54,7 +54,7 @@ describe.each(simulatedIds.map((id, seed) => ({ id, seed })))('$id', ({ id, seed
 
   test('stepping back through two random what-ifs restores every screen', { timeout: 120_000 * ROUNDS }, async () => {
     const intervention = fc.record({ kind: fc.nat(), target: fc.nat(), steps: fc.nat(6) });
-    const walk = fc.asyncProperty(fc.nat(), fc.tuple(intervention, intervention), async (position, interventions) => {
+    const walk = fc.property(fc.nat(), fc.tuple(intervention, intervention), async (position, interventions) => {
       let state = goTo(start, position % start.track.slides.length);
       const frames = [];
       for (const { kind, target, steps } of interventions) {

@@ -94,14 +94,14 @@ test('a text that exceeds the screen can be read to its end, and its control cha
   expect(screenOf(press(state, 'enter', 'pagedown', 'pagedown'))).toContain('finally');
 });
 
-test('after any keys, the frame fills a terminal of any size exactly', () => {
+test('after any keys, the frame fills a terminal of any size exactly', async () => {
   const keys = fc.array(fc.constantFrom(...Object.values(BINDINGS).flatMap((binding) => binding.keys)));
   const sizes = fc.record({ width: fc.integer({ min: 1, max: 160 }), height: fc.integer({ min: 1, max: 40 }) });
   const fills = fc.property(keys, sizes, fc.constantFrom('en', 'zh'), (pressed, size, language) => {
     const rows = screenOf(press({ ...trunc, size, language }, ...pressed)).split('\n');
     expect(rows.map((row) => stringWidth(row))).toEqual(Array(size.height).fill(size.width));
   });
-  fc.assert(fills, { seed: 1, numRuns: 60 });
+  await fc.assert(fills, { seed: 1, numRuns: 60 });
 });
 
 test('the manual and the help page list every key', () => {

@@ -14,8 +14,8 @@ const step = fc.record({
   storage: fc.nat({ max: 6 }),
 });
 
-test('as a map of sets', () => {
-  fc.assert(
+test('as a map of sets', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const map = new BlockMap();
       const model = new Map<bigint, Set<number>>();

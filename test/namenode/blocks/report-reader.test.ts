@@ -40,8 +40,8 @@ const replica = fc.tuple(
   fc.nat({ max: 4 }),
 );
 
-test('what was written is read', () => {
-  fc.assert(
+test('what was written is read', async () => {
+  await fc.assert(
     fc.property(fc.array(replica), (replicas) => {
       expect(read(replicas.length, reportOf(replicas))).toEqual(replicas);
     }),

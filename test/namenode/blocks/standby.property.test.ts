@@ -186,13 +186,13 @@ function picture({ map, nodes }: BlockManager): [bigint, number, number, string[
   return found.sort((a, b) => Number(a[0] - b[0]));
 }
 
-test('the same blocks and replicas at both', () => {
+test('the same blocks and replicas at both', async () => {
   const step = fc.record({
     action: fc.constantFrom(...ACTIONS),
     bytes: fc.integer({ min: 1, max: 1000 }),
     tails: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const pair = new Pair();
       for (const { action, bytes, tails } of steps) {

@@ -29,9 +29,9 @@ const file = fc.record({
   blocks: fc.array(block),
 });
 
-test('whatever its name, its times and its blocks are', () => {
+test('whatever its name, its times and its blocks are', async () => {
   const [short, strings] = [plainFiles(new StringTableBuilder()), new StringTableBuilder()];
-  fc.assert(
+  await fc.assert(
     fc.property(file, ({ blocks, ...fields }) => {
       const inode = Object.assign(new InodeFile(fields), { blocks });
       expect(short.encode(inode).finish()).toEqual(INodeSection_INode.encode(inodeMessage(inode, strings)).finish());

@@ -60,8 +60,8 @@ const step = fc.oneof(
   }),
 );
 
-test('replayed edits make the same namespace', () => {
-  fc.assert(
+test('replayed edits make the same namespace', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const { ns, clock } = newNamespace();
       const batch = new OpBatch();

@@ -123,8 +123,8 @@ const GROWN_AND_LEFT = (['delete', 'shorten'] as const).map((kind) => [
 /** The file ends in a short block, after which the snapshot has another. */
 const SHORTENED_AND_APPENDED = [...LOST_AND_FOUND.slice(0, 3), { kind: 'append' as const, path: '/s/b', blocks: 1 }];
 
-test('snapshots keep what they saw, and blocks no longer than that', () => {
-  fc.assert(
+test('snapshots keep what they saw, and blocks no longer than that', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 10, maxLength: 60 }), (steps) => {
       const { ns, clock } = newNamespace();
       const live = withBlockIndex(ns);

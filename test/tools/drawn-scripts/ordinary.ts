@@ -170,8 +170,8 @@ function isWithinLimits(drawn: OrdinaryCase): boolean {
   return !options.includes('set -v') || !returns;
 }
 
-export const drawOrdinaryCases = (seed: number, numRuns: number): OrdinaryCase[] =>
-  fc.sample(ORDINARY_CASE, { seed, numRuns, unbiased: true }).filter(isWithinLimits);
+export const drawOrdinaryCases = async (seed: number, numRuns: number): Promise<OrdinaryCase[]> =>
+  (await fc.sample(ORDINARY_CASE, { seed, numRuns, unbiased: true })).filter(isWithinLimits);
 
 export const scriptOf = (drawn: OrdinaryCase): string => [...preambleLines(drawn), ...drawn.statements, ''].join('\n');
 

@@ -196,9 +196,8 @@ function isWithinLimits(drawn: PathCase): boolean {
 }
 
 /** A script that needs a program which this machine lacks is left out. */
-export const drawPathCases = (seed: number, numRuns: number): PathCase[] =>
-  fc
-    .sample(PATH_CASE, { seed, numRuns, unbiased: true })
+export const drawPathCases = async (seed: number, numRuns: number): Promise<PathCase[]> =>
+  (await fc.sample(PATH_CASE, { seed, numRuns, unbiased: true }))
     .filter(({ launcher }) => !['python3', 'which'].includes(launcher) || existsSync(`/usr/bin/${launcher}`))
     .filter(isWithinLimits);
 

@@ -75,8 +75,8 @@ test('an answer without a length ends with the connection', () => {
   expect(cut.finish()).toBe(false);
 });
 
-test('damaged bytes are read, awaited or refused, never anything else', () => {
-  fc.assert(
+test('damaged bytes are read, awaited or refused, never anything else', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.nat(requests.length - 1), fc.nat(255)), { maxLength: 8 }),
       fc.integer({ min: 1, max: 300 }),

@@ -197,8 +197,8 @@ function malformedOrFine(read: () => unknown): void {
 }
 
 describe.each(codecs)('$name', ({ values, write, read }) => {
-  test('is read back as it was written', () => {
-    fc.assert(
+  test('is read back as it was written', async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         const w = new ByteWriter();
         write(w, value);
@@ -209,8 +209,8 @@ describe.each(codecs)('$name', ({ values, write, read }) => {
     );
   });
 
-  test('cut short or spoiled, it is MALFORMED or something else, never worse', () => {
-    fc.assert(
+  test('cut short or spoiled, it is MALFORMED or something else, never worse', async () => {
+    await fc.assert(
       fc.property(values, fc.nat(), fc.nat(), fc.nat({ max: 255 }), (value, cut, at, byte) => {
         const w = new ByteWriter();
         write(w, value);
@@ -249,8 +249,8 @@ describe('transactions', () => {
   );
   const digest = fc.option(fc.record({ version: fc.integer({ min: 2 }), treeDigest: long }), { nil: undefined });
 
-  test('are read back as they were written, with and without a digest', () => {
-    fc.assert(
+  test('are read back as they were written, with and without a digest', async () => {
+    await fc.assert(
       fc.property(header, records, digest, (head, [type, record], tail) => {
         const full = { ...head, type };
         expect(decodeTxn(encodeTxn(full, record, tail))).toEqual({ header: full, record, digest: tail });
@@ -271,9 +271,9 @@ describe('transactions', () => {
     expect(decodeTxn(bytes).record).toEqual({ kind: 'create', txn });
   });
 
-  test('spoiled, they are MALFORMED or something else, and a tree takes whatever can be read', () => {
+  test('spoiled, they are MALFORMED or something else, and a tree takes whatever can be read', async () => {
     const tree = new DataTree({ extendedTypes: false });
-    fc.assert(
+    await fc.assert(
       fc.property(header, records, fc.nat(), fc.nat({ max: 255 }), (head, [type, record], at, byte) => {
         const bytes = encodeTxn({ ...head, type }, record);
         bytes[at % bytes.length] = byte;
@@ -285,9 +285,9 @@ describe('transactions', () => {
     );
   });
 
-  test('arbitrary bytes are no snapshot, and leave an empty tree', () => {
+  test('arbitrary bytes are no snapshot, and leave an empty tree', async () => {
     const tree = new DataTree({ extendedTypes: false });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (bytes) => {
         malformedOrFine(() => readSnapshot(tree, bytes));
         expect(tree.nodeCount).toBe(5);

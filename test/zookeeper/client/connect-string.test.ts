@@ -67,8 +67,8 @@ describe('validatePath', () => {
     expect(() => validatePath('/queue/', true)).not.toThrow();
   });
 
-  test('what is accepted has no empty and no relative name', () => {
-    fc.assert(
+  test('what is accepted has no empty and no relative name', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom('a', '.', '..', '', 'b'), { maxLength: 5 }), (names) => {
         const path = `/${names.join('/')}`;
         let accepted = true;

@@ -72,7 +72,7 @@ describe('hostile bytes', () => {
     await good.call(...create('/mine', 1));
     let turn = 0;
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.boolean(),
         fc.integer({ min: -12, max: 110 }),
         fc.uint8Array({ maxLength: 60 }),

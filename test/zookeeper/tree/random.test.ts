@@ -134,8 +134,8 @@ const churn = fc.oneof(
 test.each([
   ['of all kinds', step],
   ['that make and delete the same nodes', churn as typeof step],
-])('requests %s: what is foretold comes true, on every server, and a snapshot tells all of it', (_, step) => {
-  fc.assert(
+])('requests %s: what is foretold comes true, on every server, and a snapshot tells all of it', async (_, step) => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(step, fc.constantFrom(1n, 2n)), { maxLength: 60, size: 'max' }),
       fc.nat(),

@@ -84,9 +84,9 @@ describe('edit log framing', () => {
     }
   });
 
-  it('gives the same result however the file is cut into pieces, and never throws', () => {
+  it('gives the same result however the file is cut into pieces, and never throws', async () => {
     const good = Buffer.concat([segment(9), Buffer.alloc(40, 0xff)]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { maxLength: 2 }),
         fc.nat(good.length),

@@ -29,8 +29,8 @@ const damaged = (original: Buffer): fc.Arbitrary<Buffer> =>
       return Buffer.concat([bytes.subarray(0, at), bytes.subarray(at + count)]).subarray(0, end);
     });
 
-test('a server, fed damaged traffic in pieces of any size', () => {
-  fc.assert(
+test('a server, fed damaged traffic in pieces of any size', async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(
         damaged(fromClient),
@@ -51,8 +51,8 @@ test('a server, fed damaged traffic in pieces of any size', () => {
   );
 });
 
-test('a client, fed damaged answers', () => {
-  fc.assert(
+test('a client, fed damaged answers', async () => {
+  await fc.assert(
     fc.property(damaged(fromServer), fc.integer({ min: 1, max: 400 }), (bytes, size) => {
       const reader = new ResponseReader();
       try {

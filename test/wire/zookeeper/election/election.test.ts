@@ -40,7 +40,7 @@ test('an initial message, in each of its forms', () => {
     expect(() => decodeInitialMessage(encodeInitialMessage({ sid: 2, addresses: [address] }))).toThrow(malformed);
 });
 
-test("notifications, however the bytes are cut, and an observer's vote for nobody", () => {
+test("notifications, however the bytes are cut, and an observer's vote for nobody", async () => {
   const nobody = {
     ...notification,
     state: PeerState.LOOKING,
@@ -53,7 +53,7 @@ test("notifications, however the bytes are cut, and an observer's vote for nobod
     encodeNotification(nobody),
     encodeNotification(notification),
   ]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat({ max: bytes.length })), (cuts) => {
       const frames = new NotificationFrames();
       const seen: Notification[] = [];

@@ -56,8 +56,8 @@ const packets = fc.array(
   { maxLength: 8 },
 );
 
-test('packets arrive as they were sent, however the bytes are cut', () => {
-  fc.assert(
+test('packets arrive as they were sent, however the bytes are cut', async () => {
+  await fc.assert(
     fc.property(
       packets,
       fc.array(fc.nat()),
