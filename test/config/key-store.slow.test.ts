@@ -23,7 +23,7 @@ test('certificates that are trusted, without a key', () => {
     expect(subjects(store(name).certificates).sort(), name).toEqual(['CN=alice', 'CN=server']);
 });
 
-test('another password, a file that is cut short, and bytes of any kind are refused by the name of the file', async () => {
+test('another password, a truncated file, and bytes of any kind are refused by the name of the file', async () => {
   for (const name of ['server.p12', 'client.jks', 'trust.p12']) {
     const bytes = storeBytes(name);
     expect(() => readKeyStore(bytes, 'guess', name)).toThrow(`${name}: cannot be read`);

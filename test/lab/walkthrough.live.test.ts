@@ -52,13 +52,13 @@ const CHECKS: Readonly<Record<string, Check>> = {
   '`a` `k` `k`': async (perform) => {
     const before = await nameNodes();
     await perform();
-    await expect.poll(nameNodes).toEqual(afterFailover(before, 'dead'));
+    await expect.poll(() => nameNodes()).toEqual(afterFailover(before, 'dead'));
     await expect.poll(screen).toMatch(/Failover nn\d → nn\d/);
   },
   '`R` `R`': async (perform) => {
     const before = await nameNodes();
     await perform();
-    await expect.poll(nameNodes).toEqual(before.map((state) => (state === 'dead' ? 'STANDBY' : state)));
+    await expect.poll(() => nameNodes()).toEqual(before.map((state) => (state === 'dead' ? 'STANDBY' : state)));
   },
   '`?`': async (perform) => {
     expect(await screen()).not.toMatch(/graceful/i);

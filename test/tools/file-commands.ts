@@ -1,5 +1,6 @@
 /** Draws a machine and file commands for it. Every path is below $B, a temporary directory. */
 import * as fc from 'fast-check';
+import STORED from './file-commands.json' with { type: 'json' };
 
 const oneOf = fc.constantFrom;
 
@@ -139,4 +140,6 @@ const CASE = fc.record({
   plainLines: fc.array(PLAIN_LINE, { minLength: 60, maxLength: 60 }),
 });
 
-export const drawCase = async (seed) => (await fc.sample(CASE, { seed, numRuns: 1, unbiased: true }))[0];
+/** Cases that once failed are stored, because another release of fast-check draws others from their seeds. */
+export const drawCase = async (seed) =>
+  STORED[seed] ?? (await fc.sample(CASE, { seed, numRuns: 1, unbiased: true }))[0];
