@@ -1,6 +1,6 @@
 /** Draws a machine and file commands for it. Every path is below $B, a temporary directory. */
 import * as fc from 'fast-check';
-import STORED from './file-commands.json' with { type: 'json' };
+import FAILED_CASES from './file-commands.json' with { type: 'json' };
 
 const oneOf = fc.constantFrom;
 
@@ -142,4 +142,4 @@ const CASE = fc.record({
 
 /** Cases that once failed are stored, because another release of fast-check draws others from their seeds. */
 export const drawCase = async (seed) =>
-  STORED[seed] ?? (await fc.sample(CASE, { seed, numRuns: 1, unbiased: true }))[0];
+  FAILED_CASES[seed] ?? (await fc.sample(CASE, { seed, numRuns: 1, unbiased: true }))[0];

@@ -62,6 +62,7 @@ function typed(line, { shell = ['bash', '-c'], ...variables } = {}) {
     HALAB_HOST: 'm1',
     HALAB_ROOT: root,
     HALAB_COMMANDS: links,
+    HALAB_NODE: process.execPath,
     HALAB_SCRIPTS: hostScriptsDir,
     HADOOP_HOME: installed,
     HADOOP_PID_DIR: join(installed, 'pids'),
