@@ -39,7 +39,6 @@ export async function openLane(copy, path) {
   const worker = warmWorker({ MUTATION_RUN: path, NODE_OPTIONS: `--require ${JSON.stringify(SWITCHES)}` });
   const discard = new Writable({ write: (_chunk, _encoding, done) => done() });
   const vitest = await createVitest(
-    'test',
     {
       root: copy,
       config: join(copy, 'test/mutation/vitest.config.ts'),
