@@ -96,6 +96,8 @@ const { output } = await bundle.write({
   comments: false,
   banner: "'use strict';",
   entryFileNames: '[name]-program.js',
+  // Most site files are read without the XML parser.
+  codeSplitting: { groups: [{ name: 'xml-parser', test: /node_modules[\\/]fast-xml-parser[\\/]/ }] },
 });
 await bundle.close();
 writeFileSync(join(to, 'package.json'), '{"type":"commonjs"}\n');

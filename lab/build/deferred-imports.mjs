@@ -4,17 +4,21 @@
  */
 
 const IMPORT = /^((?:const|let) ([\w$]+) = )?require\(("(?:\.\/|node:)[^"]+")\);$/gm;
-/** Inside a CommonJS package, only this module is known to be safe to defer. commander never uses it here. */
-const CHILD_PROCESS = /^(\t+const [\w$]+ = )require(\("node:child_process"\);)$/gm;
+/** How rolldown gives a module of Node its default export. It would copy all the others too. */
+const DEFAULT_IMPORT = /^(node_[\w$]+) = [\w$.]*__toESM\(\1, 1\);$/gm;
 /** How rolldown imports names from a CommonJS package, such as yaml. */
 const PACKAGE_IMPORT = /^(var import_[\w$]+ = )((?:[\w$]+\.)?require_[\w$]+\(\));$/gm;
 
-/** A default or namespace import is left alone, because rolldown copies its exports at once. */
 export function withDeferredImports(code) {
+  const wrapped = new Set(Array.from(code.matchAll(DEFAULT_IMPORT), ([, name]) => name));
+  const importOf = (name, id) => {
+    if (wrapped.has(name))
+      return `require.later(() => Object.create(require(${id}), { default: { value: require(${id}) } }))`;
+    // rolldown copies the exports of any other default or namespace import at once.
+    return name !== undefined && code.includes(`__toESM(${name}`) ? `require(${id})` : `require.deferred(${id})`;
+  };
   return code
-    .replace(IMPORT, (statement, declaration = '', name, id) =>
-      name !== undefined && code.includes(`__toESM(${name}`) ? statement : `${declaration}require.deferred(${id});`,
-    )
-    .replace(CHILD_PROCESS, '$1require.deferred$2')
+    .replace(IMPORT, (_, declaration = '', name, id) => `${declaration}${importOf(name, id)};`)
+    .replace(DEFAULT_IMPORT, '')
     .replace(PACKAGE_IMPORT, '$1require.later(() => $2);');
 }

@@ -60,7 +60,12 @@ test("code is not cached while V8's flags are changed, because the next start wo
 });
 
 describe('a deferred import', () => {
-  const IMPORT = 'const part = require("./word.js");\nconst zlib = require("node:zlib");\n';
+  const IMPORT = [
+    'const part = require("./word.js");',
+    'const zlib = require("node:zlib");',
+    'let node_dgram = require("node:dgram");',
+    'node_dgram = require_rolldown_runtime.__toESM(node_dgram, 1);\n',
+  ].join('\n');
   /** With `isLasting`, the loader's timers expire at once. */
   function run(code, isLasting = false) {
     copyFileSync(fileURLToPath(new URL('../../lab/build/load.cjs', import.meta.url)), join(bundle, 'load.js'));
@@ -79,6 +84,12 @@ describe('a deferred import', () => {
   test('may be a module of Node', () => {
     const report = "console.log(process.moduleLoadList.includes('NativeModule zlib'));";
     expect(run(`${report} zlib.crc32('x'); ${report}`)).toBe('false\ntrue\n');
+  });
+
+  test('may be the default export of such a module', () => {
+    const report = "console.log(process.moduleLoadList.includes('NativeModule dgram'));";
+    const compare = "console.log(node_dgram.default === require('node:dgram'), typeof node_dgram.createSocket);";
+    expect(run(`${report} ${compare}`)).toBe('false\ntrue function\n');
   });
 
   test('is loaded by a lasting process, which then needs no installation', () => {

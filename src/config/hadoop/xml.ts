@@ -11,6 +11,7 @@ import { checkLimit, LIMITS } from '../../base/limits.js';
 import { originOf, SAME_LINE, type Files, type LineMap } from '../files.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import { textIn } from '../text-file.js';
+import { plainProperties } from './plain-xml.js';
 import { woodstoxError } from './woodstox.js';
 import { checkXmlLimits, positionOf } from './xml-limits.js';
 import { xmlFault } from './xml-faults.js';
@@ -35,8 +36,6 @@ type Node = Record<string, unknown>;
 
 const TEXT = '#text';
 const ATTRIBUTES = ':@';
-/** Under this key the parser keeps where an element begins. */
-const METADATA = XMLParser.getMetaDataSymbol() as symbol;
 
 /** What a top-level file and everything that it includes have used of the limits. */
 interface Usage {
@@ -89,10 +88,21 @@ export function parseProperties(text: string, file: string, confDir: string, fil
 function collectFile(text: string, source: Omit<Reading, 'lineOf'>, out: Property[]): void {
   addSize(source.usage, text.length);
   const { file, lineOf: lineMap } = originOf(source.files, source.file);
+  const bare = withoutMarkAndReturns(text);
+  const plain = plainProperties(bare);
+  if (plain !== undefined) {
+    const lineAt = lineCounter(bare, lineMap);
+    for (const { name, value, at } of plain)
+      if (name.trim() !== '')
+        out.push({ name: name.trim(), value: value || undefined, final: false, file, line: lineAt(at) });
+    return;
+  }
   const onExpansion = (size: number): void => addSize(source.usage, size);
   const { nodes, lineOf } = parseXml(withEntityFiles(text, source), file, onExpansion, lineMap);
   collect(nodes, { ...source, file, lineOf }, out);
 }
+
+const withoutMarkAndReturns = (text: string): string => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
 
 /** Throws LabError `BAD_CONFIG` if it is not well-formed, `TOO_LARGE`. `onExpansion` gets what entities add. */
 export function parseXml(
@@ -101,7 +111,7 @@ export function parseXml(
   onExpansion?: (size: number) => void,
   lineMap = SAME_LINE,
 ): { readonly nodes: readonly Node[]; lineOf: Reading['lineOf'] } {
-  const bare = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
+  const bare = withoutMarkAndReturns(text);
   if (bare.trim() === '') {
     const error = new LabError('BAD_CONFIG', `${file}: line ${lineMap(1)}: the file is empty`, {
       remedy: 'write at least <configuration></configuration>',
@@ -148,8 +158,9 @@ export function parseXml(
       maxEntityCount: LIMITS.fileBytes.max,
     },
   });
+  const lineAt = lineCounter(bare, lineMap);
   try {
-    return { nodes: parser.parse(bare) as Node[], lineOf: lineCounter(bare, lineMap) };
+    return { nodes: parser.parse(bare) as Node[], lineOf: (node) => lineAt(startOf(node)) };
   } catch (error) {
     throw new LabError('BAD_CONFIG', `${file}: unsupported XML: ${messageOf(error)}`, {
       remedy: 'Use plain <property> elements with a <name> and a <value>.',
@@ -198,14 +209,18 @@ function withEntityFiles(text: string, { files, file, confDir, usage }: Omit<Rea
   return whole;
 }
 
+const startOf = (node: Node): number | undefined =>
+  (node[XMLParser.getMetaDataSymbol() as never] as { startIndex?: number } | undefined)?.startIndex;
+
 /** Elements are asked for in the order of the file, so that each line end is counted once. */
-function lineCounter(text: string, lineMap: LineMap): (node: Node) => number {
+function lineCounter(text: string, lineMap: LineMap): (start?: number) => number {
   let at = 0;
   let line = 1;
   let lineStart = 0;
-  return (node) => {
-    const start = (node[METADATA as never] as { startIndex?: number } | undefined)?.startIndex ?? at;
-    for (; at < start; at++) if (text.charCodeAt(at) === 10) [line, lineStart] = [line + 1, at + 1];
+  return (start = at) => {
+    at = Math.max(at, start);
+    for (let end = text.indexOf('\n', lineStart); end >= 0 && end < at; end = text.indexOf('\n', lineStart))
+      [line, lineStart] = [line + 1, end + 1];
     return lineMap(line, at - lineStart + 1);
   };
 }

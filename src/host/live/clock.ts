@@ -1,12 +1,12 @@
 /** Node's clock and timers as a Clock. */
-import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '../host.js';
 
 /** Node counts a timer's milliseconds in 31 bits, 24 days, and ends a longer one at once. */
 const LONGEST_MS = 2 ** 31 - 1;
 
 export const liveClock: Clock = Object.freeze({
-  nowMs: () => performance.now(),
+  // `performance` would load ten modules of Node into every command.
+  nowMs: () => process.uptime() * 1000,
   wallMs: () => Date.now(),
   after(delayMs: number, callback: () => void): Timer {
     if (delayMs > LONGEST_MS) {
