@@ -310,7 +310,12 @@ function gapConcerns(
     if (found === undefined) {
       // The active reports its new segment before the JournalNodes have finalized the previous one.
       if (!nodes.some(({ txid = '0' }) => BigInt(txid) >= open))
-        return [unverified('edits-gap', 'unknown', `${active.id} is rolling its edit log`)];
+        return [
+          {
+            ...unverified('edits-gap', 'unknown', `${active.id} is rolling its edit log`),
+            remedy: waitFor('for the roll'),
+          },
+        ];
       const unlisted = nodes.find(({ unreadSegments }) => unreadSegments === undefined);
       const evidence = `No finalized segment on ${idsOf(nodes)} contains transaction ${next}.`;
       const isOnNoDisk = standby.stored?.missingTxid === `${next}`;

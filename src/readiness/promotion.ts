@@ -84,17 +84,18 @@ export function promotionOf(
   const awaiting = holder && absenceOf(cluster, holder) ? asStandby(cluster, holder, ensemble).promotion : [];
   const held = awaiting.filter(({ keepsLock }) => keepsLock);
   const shared = [...quorums, ...unfenced, ...held].filter(hasFailed);
-  const paths = contenders.map((nameNode) => {
+  const failures = new Map(contenders.map((it) => [it, promotionObstacles(cluster, it, ensemble).filter(hasFailed)]));
+  const failingFence = [...failures.values()].flat().find(cannotFenceAny) ?? [];
+  const paths = [...failures].map(([nameNode, obstacles]) => {
     const isFenced = nameNode === cluster.role(cluster.service.breadcrumb);
     // A paused holder of the lock resumes its term without an election.
     const keepsTerm = nameNode === holder && nameNode.state === 'paused' && cluster.zkfcOf(nameNode)?.inElection;
     const rivals =
       isFenced && !keepsTerm ? contenders.flatMap((rival) => fatalObstacles(cluster, rival, ensemble)) : [];
     const isHeld = ({ keepsLock }: Concern): boolean => keepsLock === true && held.length > 0 && nameNode === holder;
-    const own = [
-      ...rivals,
-      ...promotionObstacles(cluster, nameNode, ensemble).filter((it) => hasFailed(it) && !isHeld(it)),
-    ];
+    // A ZKFC that does not answer is expected to have the same fencing methods as one that does.
+    const fence = isFenced || cluster.zkfcOf(nameNode)?.answers ? [] : failingFence;
+    const own = [rivals, obstacles.filter((it) => !isHeld(it)), fence].flat();
     const { answers, haState } = nameNode;
     // A standby that runs is the one that was meant to take over.
     const distance = !answers ? 1 : haState === 'OBSERVER' ? 2 : 0;

@@ -79,7 +79,10 @@ export class Ensemble {
     const hasFailed = this.concerns.some(({ level }) => level === 'failed');
     if (hasFailed && this.#hasSameCauses(access)) return undefined;
     const members = servers.map((server, index) => worstOf(this.#memberProblem(server, centre), links[index]));
-    const best = hasFailed ? access : limitingOf(members, 1);
+    // One server is enough, so it is the one that needs the fewest repairs.
+    const repairsOf = (problem: Problem | undefined): number => (problem ? allCausesOf([problem]).length : 0);
+    const nearest = members.toSorted((a, b) => repairsOf(a) - repairsOf(b));
+    const best = hasFailed ? access : limitingOf(nearest, 1);
     if (!isUsable(best))
       return showing(
         'zkfc-session-lost',

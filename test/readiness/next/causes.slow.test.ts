@@ -143,8 +143,15 @@ test.for([
   [['kill nn1'], 'the fencing command has a comma', 'start nn1', fencing('shell(echo a,b)')],
   [['stop datanode', 'kill nn1'], 'the fencing command always fails', 'start nn1', fencing('shell(exit 1)')],
   [['kill m1'], 'the fencing command always fails', 'start m1', fencing('shell(/bin/false)')],
-])('after %j, no NameNode is active because %s', async ([steps, cause, command, settings]) => {
-  const cluster = await after(steps, settings);
+  ...['kill zkfc2', 'stop zkfc3', 'pause zkfc2'].map((step) => [
+    [step, 'kill nn1'],
+    'the fencing command always fails',
+    'start nn1',
+    fencing('shell(/bin/false)'),
+    { nameNodes: 3 },
+  ]),
+])('after %j, no NameNode is active because %s', async ([steps, cause, command, settings, shape]) => {
+  const cluster = await after(steps, settings, shape);
   await cluster.pass(5000);
   const text = await cluster.check();
   expect(text).toContain(`NOT READY: no NameNode is active (${cause})`);
@@ -176,6 +183,15 @@ test.for([
     causes,
   );
 });
+
+test.for(['disk full zk1', 'kill zk1', 'pause zk1', 'net isolate zk1'])(
+  'after %s, a ZKFC that is cut off from every server needs only its link',
+  async (step) => {
+    const cluster = await after([step, 'net cut zkfc2 zookeeper']);
+    const { rootCauses } = (await observe(cluster)).findings.find(({ id }) => id === 'standby-zkfc');
+    expect(rootCauses.map(({ summary }) => summary)).toEqual(['the link is cut between zkfc2 and zk1, zk2, zk3']);
+  },
+);
 
 // A role that is down keeps its defective storage, whatever else has to be repaired first.
 test.for([
