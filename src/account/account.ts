@@ -217,7 +217,9 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'StandbyRequested':
       return role === activeZkfcOf(account) ? standbyRequested(account, atMs) : account;
     case 'FencingStarted':
-      return fencingStarted(account, event.target);
+      return fencingStarted(withFacts(account, role, { fencingMs: atMs }), event.target);
+    case 'ActiveFenced':
+      return withFacts(account, role, { fencingMs: undefined });
     case 'ReplyLost':
       return withFacts(account, role, { hasLostReply: true });
     case 'ElectionJoined':
@@ -238,7 +240,8 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'FencingFailed':
     case 'ActivationFailed': {
       const { target, reason } = event;
-      return attemptFailed(account, { step: event.type === 'FencingFailed' ? 'fencing' : 'promotion', target, reason });
+      const next = withFacts(account, role, { fencingMs: undefined });
+      return attemptFailed(next, { step: event.type === 'FencingFailed' ? 'fencing' : 'promotion', target, reason });
     }
     case 'ActivationRequested':
       return activationRequested(withFacts(account, role, { isPromoting: true, answeredMs: undefined }), role, atMs);

@@ -1,6 +1,7 @@
 /** Selects the cause of a failover: a disturbance on the path that its first symptom implicates. */
 import { lingeringInCalls, lingeringInSegment, lingeringInSession } from './lingering.js';
 import {
+  affectsLink,
   affectsPath,
   affectsRole,
   canWrite,
@@ -8,6 +9,7 @@ import {
   inForce,
   quorumOf,
   reaches,
+  since,
   tippingPoint,
 } from './reach.js';
 import { factsOf, memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
@@ -66,6 +68,16 @@ export function demotingHold(account: Account, nameNode: Member): Disturbance | 
   );
 }
 
+/** What has held up another ZKFC's fencing since before this term. Its late request still demotes the NameNode. */
+function delayOfFencing(account: Account, active: Member): Disturbance | undefined {
+  const delays = membersOf(account, 'zkfc').flatMap((zkfc) => {
+    const { fencingMs } = factsOf(account, zkfc.id);
+    if (fencingMs === undefined || zkfc.id === account.lock?.zkfc) return [];
+    return since(account, fencingMs).filter((each) => each.role === zkfc.id || affectsLink(each, zkfc, active));
+  });
+  return delays.at(-1);
+}
+
 /** The disturbance that took a majority away. Its text also names the earlier `losses`. */
 function lastLoss(
   losses: readonly Disturbance[],
@@ -90,7 +102,7 @@ function ensembleBlocker(account: Account, recent: readonly Disturbance[]): Caus
 }
 
 /** The latest disturbance that can produce the symptom. One in force comes before one that has ended. */
-function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Cause | undefined {
+function suspectOf(account: Account, active: Member, { of, handover, atMs }: Symptom): Cause | undefined {
   const zkfc = memberOf(account, active.zkfc);
   const servers = membersOf(account, 'zookeeper');
   const isOnPath = (each: Disturbance, from: Member | undefined, peers: readonly Member[]): boolean =>
@@ -118,7 +130,8 @@ function suspectOf(account: Account, active: Member, { of, atMs }: Symptom): Cau
       latest((each) => delayed.some((nameNode) => isOnPath(each, nameNode, membersOf(account, 'journalnode'))))
     );
   const hold = of === 'session' ? undefined : demotingHold(account, active);
-  if (hold !== undefined || of === 'request') return hold && { ...hold, effectMs: atMs };
+  const dormant = hold ?? (handover === 'demotion' ? delayOfFencing(account, active) : undefined);
+  if (dormant !== undefined || of === 'request') return dormant && { ...dormant, effectMs: atMs };
   return (
     latest((each) => zkfc !== undefined && affectsRole(each, zkfc)) ??
     ensembleBlocker(account, recent) ??

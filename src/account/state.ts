@@ -100,6 +100,8 @@ export interface RoleFacts {
   readonly hasFailedCheck?: boolean;
   /** The latest health check of a ZKFC got no answer. */
   readonly isUnanswered?: boolean;
+  /** When a ZKFC began the fencing that it has not finished. That goes on even if it has lost the lock. */
+  readonly fencingMs?: number | undefined;
   /** A ZKFC has asked its NameNode to become active since it took the lock. */
   readonly isPromoting?: boolean;
   /** When a ZKFC's latest `activation` timer ended in time. Undefined while its request is still pending. */

@@ -15,6 +15,7 @@ import {
   event,
   expired,
   expiring,
+  fencing,
   frozen,
   gone,
   healed,
@@ -29,6 +30,7 @@ import {
   looking,
   lossy,
   MANUAL,
+  notFenced,
   paused,
   progressAfter,
   promotion,
@@ -310,6 +312,19 @@ describe('after a lost session', () => {
       elected(59_900, 'zk3', 'zk1', 'zk2'),
       loss,
     ],
+  ]);
+});
+
+describe('after a demotion while a ZKFC without the lock is fencing', () => {
+  const demotion = became(60_000, 'nn1', 'STANDBY');
+  const unexplained = 'nn1 left the active state at 60000';
+  const pause = frozen(10, 59_995, 'zkfc2');
+  hasCauses([
+    ['its pause', 'zkfc2 paused at 60000', fencing(0), pause, demotion],
+    ['a cut link', 'link cut: zkfc2 ↔ nn1 at 60000', fencing(0), during(1, 59_000, cut('zkfc2', 'nn1')), demotion],
+    ['a pause before the fencing', unexplained, frozen(0, 10, 'zkfc2'), fencing(20), demotion],
+    ['fencing that has succeeded', unexplained, fencing(0), event(5, 'zkfc2', 'ActiveFenced'), pause, demotion],
+    ['fencing that has failed', unexplained, fencing(0), notFenced(5), pause, demotion],
   ]);
 });
 

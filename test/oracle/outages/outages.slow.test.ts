@@ -13,13 +13,13 @@ import { historiesOf, runOutages } from './run.js';
  * the kill of a paused process, a promotion that meets two faults in turn, a start that waits for the journal,
  * faults that are over when the next step begins, one that hastens an election, one that costs a lock that
  * would have been kept, two that keep a quicker candidate out of the election, a failed start that no step awaits,
- * and one failover with two outages.
+ * one failover with two outages, and a ZKFC that goes on fencing after a pause.
  */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
   : [
       31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679, 10207, 455006, 455132, 455170,
-      455183, 455189, 455273, 878654, 16459, 74219, 59171, 303322, 980448, 980457, 241044, 415136,
+      455183, 455189, 455273, 878654, 16459, 74219, 59171, 303322, 980448, 980457, 241044, 415136, 523717,
     ];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
