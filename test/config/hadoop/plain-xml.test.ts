@@ -7,8 +7,8 @@ import { parseProperties } from '../../../src/config/hadoop/xml.js';
 
 const NO_FILES = { has: () => false };
 const read = (text) => parseProperties(text, 'hdfs-site.xml', '.', NO_FILES);
-/** Only the parser knows this instruction, and it ignores it. */
-const parsed = (text) => read(`${text}<?parser?>`);
+/** The shortcut knows neither this spelling of the tag nor this instruction, and they change nothing for the parser. */
+const parsed = (text) => read(`${text.replace('<configuration>', '<configuration >')}<?parser?>`);
 
 const joined = (...parts) => fc.tuple(...parts).map((all) => all.flat().join(''));
 const oneOf = fc.constantFrom;

@@ -19,8 +19,12 @@ const TOLERANCES_MS = {
 };
 /** How long after a short cut TCP delivers what it has held up. */
 const RETRANSMISSION_MS = 5000;
+/** A process that wakes up has logged what it missed within this time. */
+const REACTION_MS = 1000;
 /** Logs do not show a client's first write. */
 const LOGGED = PHASES.filter((phase) => phase !== 'serve');
+
+const timeOf = (timestamp) => Date.parse(`${timestamp.replace(' ', 'T').replace(',', '.')}Z`);
 
 /** The logs of a run, and the failovers that the panel showed. */
 export async function recordRun(seed, options) {
@@ -38,10 +42,25 @@ export async function recordRun(seed, options) {
   const injectedMs = run.injected.map(({ atMs }) => atMs);
   const follows = (atMs, timesMs, withinMs) => timesMs.some((ms) => ms <= atMs && atMs < ms + withinMs);
   const delayedMs = closings
-    .map((time) => Date.parse(`${time.replace(' ', 'T').replace(',', '.')}Z`))
+    .map(timeOf)
     .filter((atMs) => follows(atMs, repairsMs, RETRANSMISSION_MS) || follows(atMs, injectedMs, TRANSIT_MS));
-  const faultsMs = [...injectedMs, ...delayedMs];
+  const faultsMs = [...injectedMs, ...delayedMs, ...unloggedResumptionsOf(run, textOf)];
   return { seed, logs, takeovers: takeoversOf(run), faultsMs, vainReturnsMs: vainReturnsOf(run) };
+}
+
+/**
+ * A ZKFC checks nothing while it is frozen. If that was too short for it to log anything, its log is the same as if a
+ * fault of its NameNode had occurred when it woke up.
+ */
+function unloggedResumptionsOf({ entries }, textOf) {
+  return entries.flatMap(({ event, wallMs }, at) => {
+    if (event?.type !== 'RoleResumed' || !event.target.startsWith('zkfc')) return [];
+    const pause = entries
+      .slice(0, at)
+      .findLast((each) => each.event?.type === 'RolePaused' && each.event.target === event.target);
+    const recordsMs = (textOf(event.target).match(/^\d{4}-.{18}/gm) ?? []).map(timeOf);
+    return recordsMs.some((ms) => pause.wallMs < ms && ms < wallMs + REACTION_MS) ? [] : wallMs;
+  });
 }
 
 /** When the panel saw the old active return, and counted anew, although it failed again before any write. */
