@@ -111,6 +111,14 @@ function outageUntil({ daemons, from }: Scene, expiryMs: number, timeoutMs: numb
 const wasLosingLead = ({ daemon, at }: Observation): boolean =>
   (firstFrom(daemon.observations, at, named('zk-looking'))?.at ?? Infinity) <= at + TICK_MS;
 
+/** The silence after which the old ZKFC never connected again. A frozen server can renew a session after that. */
+function lastingSilence(scene: Scene, expiryMs: number, timeoutMs: number): Observation | undefined {
+  const records = oldDaemon(scene, 'zkfc')?.observations ?? [];
+  const last = lastBefore(records, expiryMs, named('session-silent', 'connected', 'session-established'));
+  // After a longer time, its log may have a gap.
+  return last?.name === 'session-silent' && expiryMs - last.at < 2 * timeoutMs ? last : undefined;
+}
+
 /** `silence` is the ZKFC's own record of how long it has received nothing from ZooKeeper. */
 function startOfSilence(scene: Scene, silence: Observation | undefined, timeoutMs: number): Start {
   const expiryMs = (scene.expiry ?? scene.symptom).at;
@@ -126,8 +134,9 @@ function startOfSilence(scene: Scene, silence: Observation | undefined, timeoutM
     return { at: Math.round(expiryMs - (timeoutMs * 2) / 3), uncertaintyMs: null, note: LEADER_FAILED };
   // The last heartbeat is up to a third of the timeout before the fault, and the expiry up to a tick late.
   // A follower that is lost too can also have withheld the heartbeats of half a tick from its leader.
-  const tickMs = silence === undefined ? Math.min(TICK_MS, timeoutMs / 2) : 0;
-  const heartbeat = silence === undefined ? expiryMs - timeoutMs - tickMs / 2 : beganAt(silence);
+  const own = silence ?? lastingSilence(scene, expiryMs, timeoutMs);
+  const tickMs = own === undefined ? Math.min(TICK_MS, timeoutMs / 2) : 0;
+  const heartbeat = own === undefined ? expiryMs - timeoutMs - tickMs / 2 : beganAt(own);
   return {
     at: Math.round(heartbeat + timeoutMs / 6),
     uncertaintyMs: Math.round(timeoutMs / 6 + tickMs),

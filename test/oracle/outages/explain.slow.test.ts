@@ -13,7 +13,7 @@ const REGRESSIONS = process.env.ORACLE_SEEDS
       16, 33, 84, 91, 106, 297, 347, 478, 25_852, 62_944, 110_941, 117_934, 186_535, 186_599, 186_690, 247_617, 271_687,
       345_950, 357_856, 359_786, 376_689, 411_310, 432_040, 472_562, 580_197, 592_101, 592_164, 654_921, 697_333,
       700_158, 714_705, 719_166, 744_064, 752_625, 776_451, 788_710, 835_151, 839_293, 868_926, 900_092, 900_185,
-      923_517, 569_187,
+      923_517, 569_187, 980_601,
     ];
 const SAMPLE = seedsOf(1, 10);
 const trials = trialsOf(async (seed) => judgeExplain(await recordRun(seed)));
@@ -34,6 +34,21 @@ test('a failed promotion is its own step', async () => {
   expect(explanationText(explanation)).toMatch(
     /^ {2}failed +6\d(\.\d)? s .*\n +nn2 did not become active\n[\s\S]*? {2}recover +\d+ ms/m,
   );
+});
+
+test.for([
+  ['zookeeper-majority', 1400],
+  ['zookeeper-majority', 300],
+  ['zookeeper', 1400],
+  ['zookeeper', 300],
+])('a pause of %s does not move the start of a cut that follows after %i ms', async ([target, laterMs]) => {
+  const faults = [
+    { verb: 'pause', targets: [target], atMs: 3700, untilMs: 9200 },
+    { fault: { type: 'fullDisk', on: ['jn2'] }, atMs: 3800 },
+    { fault: { type: 'cut', from: ['active-host'], to: ['other-hosts'] }, atMs: 3700 + laterMs },
+  ];
+  const run = await recordRun(980_601, { drawn: { shape: DEFAULT_SHAPE, repairMs: 90_000, faults } });
+  expect(await judgeExplain(run)).toMatchObject([{ differences: [] }]);
 });
 
 test('with all logs, it can tell the phases of most failovers', async () => {
