@@ -5,6 +5,7 @@
  */
 import { homedir, release, tmpdir, userInfo } from 'node:os';
 import { delimiter, join, sep } from 'node:path';
+import { orElse } from '../../base/or-else.js';
 import type { ScriptPolicy } from '../../base/user-script.js';
 import type { Surroundings } from '../../config/hadoop/expand.js';
 import { systemPropertiesIn } from '../../config/jvm-flags.js';
@@ -86,18 +87,18 @@ export function clientUser(): { readonly user: string; readonly realUser?: strin
   return other === undefined || other === '' ? { user: own } : { user: other, realUser: own };
 }
 
+let account: { readonly username?: string; readonly homedir?: string } | undefined;
+
+/** The user's entry in the password file, which is empty if there is none. Each lookup may ask a directory service. */
+function accountOfUser(): NonNullable<typeof account> {
+  account ??= orElse(() => userInfo(), undefined) ?? {};
+  return account;
+}
+
 function systemUser(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    return process.env['USER'] ?? 'hdfs'; // the user has no entry in the password file
-  }
+  return accountOfUser().username ?? process.env['USER'] ?? 'hdfs';
 }
 
 function homeOfUser(): string {
-  try {
-    return userInfo().homedir;
-  } catch {
-    return homedir();
-  }
+  return accountOfUser().homedir ?? homedir();
 }
