@@ -407,10 +407,11 @@ export const pausedLater = where(
 
 /** The socket closed well before a client would have timed out, which is what the exit of a process does. */
 export const sessionDropped: Condition = ({ all, expiry, daemons }) => {
-  const drop = all.findLast(
-    (seen) => seen.name === 'session-dropped' && seen.values.session === expiry?.values.session,
-  );
+  const own = all.filter(({ values }) => values.session === expiry?.values.session);
+  const drop = own.findLast(named('session-dropped'));
   if (expiry === undefined || drop === undefined) return undefined;
+  // A ZKFC that has resumed its session since had only changed servers.
+  if (own.some(({ name, at }) => name === 'session-established' && at > drop.at)) return undefined;
   // An ensemble without a quorum is late to expire a session, and a running client gives up its connection meanwhile.
   const wasLate = quorumOutages(daemons).some(({ startMs, endMs }) => startMs < expiry.at && drop.at < endMs + TICK_MS);
   return !wasLate && expiry.at - drop.at > 0.6 * Number(expiry.values.timeout) ? [drop] : undefined;

@@ -4,6 +4,7 @@ import { explain } from '../../../src/api/explain.js';
 import { explanationText } from '../../../src/explain/output/text.js';
 import { DEFAULT_SHAPE } from '../cases.js';
 import { seedsOf, trialsOf } from '../seeds.js';
+import { drawCase } from './draw.js';
 import { judgeExplain, recordRun } from './explain.js';
 
 /** Each of these once showed a wrong phase or start, or no incident. */
@@ -13,7 +14,7 @@ const REGRESSIONS = process.env.ORACLE_SEEDS
       16, 33, 84, 91, 106, 297, 347, 478, 25_852, 62_944, 110_941, 117_934, 186_535, 186_599, 186_690, 247_617, 271_687,
       345_950, 357_856, 359_786, 376_689, 411_310, 432_040, 472_562, 580_197, 592_101, 592_164, 654_921, 697_333,
       700_158, 714_705, 719_166, 744_064, 752_625, 776_451, 788_710, 835_151, 839_293, 868_926, 900_092, 900_185,
-      923_517, 569_187, 980_601,
+      923_517, 569_187, 980_601, 476_357,
     ];
 const SAMPLE = seedsOf(1, 10);
 const trials = trialsOf(async (seed) => judgeExplain(await recordRun(seed)));
@@ -48,6 +49,15 @@ test.for([
     { fault: { type: 'cut', from: ['active-host'], to: ['other-hosts'] }, atMs: 3700 + laterMs },
   ];
   const run = await recordRun(980_601, { drawn: { shape: DEFAULT_SHAPE, repairMs: 90_000, faults } });
+  expect(await judgeExplain(run)).toMatchObject([{ differences: [] }]);
+});
+
+test.for([4800, 5300, 6000])('a ZKFC that changed servers and is cut off at %i ms has not exited', async (atMs) => {
+  const faults = [
+    { fault: { type: 'cut', from: ['leader'], to: ['*'] }, atMs: 1000 },
+    { fault: { type: 'cut', from: ['active-zkfc'], to: ['zookeeper'] }, atMs },
+  ];
+  const run = await recordRun(476_357, { drawn: { ...drawCase(476_357), faults } });
   expect(await judgeExplain(run)).toMatchObject([{ differences: [] }]);
 });
 
