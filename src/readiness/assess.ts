@@ -2,6 +2,7 @@
 import { mappedServices, type ClusterMap } from '../base/cluster-map.js';
 import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-state.js';
 import { activeConcerns, noActive, twoActives } from './active.js';
+import { distinctCauses } from './causes.js';
 import { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition } from './conditions.js';
 import { writePathConcerns } from './data-nodes.js';
@@ -78,7 +79,6 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
     const concerns = [mistake ?? [], isUnfinished ? [] : observed].flat();
     successors.push(...service.successors.map(({ id }) => id));
     unverified.push(...unseenLinks(cluster, service.successors));
-    const unique = new Map(concerns.map((each) => [`${each.level} ${each.summary} ${isOfStorage(each)}`, each]));
     for (const {
       id,
       level,
@@ -92,7 +92,7 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
       names,
       detail,
       ...texts
-    } of unique.values()) {
+    } of merged(concerns)) {
       // The commands act on a lab.
       const command = state.isWatched ? undefined : remedy.command;
       if (level === 'unknown') doubts.push({ id, ...remedy, command });
@@ -128,6 +128,17 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
   const step = setup?.remedy ?? (usual?.command === undefined ? usual : (invalidFilesStep(state) ?? usual));
   const next = step && state.isByHand ? withTypedCommands(state, step) : step;
   return { verdict: verdictOf(findings, unverified), findings, unverified, ...(next && { next }), successors };
+}
+
+/** Two standbys can have the same concern. It remains until the causes of both are repaired. */
+function merged(concerns: readonly Concern[]): readonly Concern[] {
+  const groups = Map.groupBy(concerns, (each) => `${each.level} ${each.summary} ${isOfStorage(each)}`);
+  return [...groups.values()].map((same) =>
+    same.reduce((earlier, each) => ({
+      ...each,
+      rootCauses: distinctCauses([...(each.rootCauses ?? []), ...(earlier.rootCauses ?? [])]),
+    })),
+  );
 }
 
 function verdictOf(findings: readonly ReadinessFinding[], unverified: readonly Unverified[]): ReadinessVerdict {

@@ -193,6 +193,15 @@ test.for(['disk full zk1', 'kill zk1', 'pause zk1', 'net isolate zk1'])(
   },
 );
 
+test.for(['m2', 'm3'])(
+  'stopped DataNodes that cannot resolve %s, one of two standbys, name both causes',
+  async (host) => {
+    const cluster = await after(['stop datanode', `net unresolve ${host}`], {}, { nameNodes: 3 });
+    const { rootCauses } = (await observe(cluster)).findings.find(({ id }) => id === 'no-datanode');
+    expect(rootCauses.map(({ target }) => target).sort()).toEqual(['dn1', 'dn2', 'dn3', 'f1']);
+  },
+);
+
 // A role that is down keeps its defective storage, whatever else has to be repaired first.
 test.for([
   [['stop nn2', 'disk wipe nn2', 'net isolate nn2'], 'nn2 is isolated; nn2 is down; nn2 is not formatted'],
