@@ -79,8 +79,16 @@ export function ensembleCulprits(account: Account, sinceMs: number): Some {
 /** What delays a request of this ZKFC. Events do not show which server it is connected to. */
 function zooKeeperCulprits(account: Account, zkfc: Member, sinceMs: number): Some {
   const servers = membersOf(account, 'zookeeper');
+  const { connectedMs = -Infinity, disconnectedMs } = factsOf(account, zkfc.id);
+  // It has connected under the present leader, so the ensemble's own faults are behind it.
+  const hasRecovered = (): boolean =>
+    disconnectedMs === undefined &&
+    connectedMs > (account.leaderSinceMs ?? NOW) &&
+    ensembleCulprits(account, sinceMs).every(({ atMs }) => atMs < connectedMs);
   return firstOf(
     () => reasonsSince(account, NOW, (some) => isCutOff(account, zkfc, some)),
+    () =>
+      inForce(account).filter((each) => servers.every((server) => affectsLink(each, zkfc, server)) && hasRecovered()),
     () => [
       ...ensembleCulprits(account, sinceMs),
       ...since(account, sinceMs).filter((each) => servers.every((server) => affectsPath(each, zkfc, [server]))),
@@ -114,13 +122,32 @@ export function abortCulprits(account: Account, role: Member, sinceMs: number): 
   return role.kind === 'namenode' ? journalCulprits(account, role, sinceMs) : [];
 }
 
-/** What kept a fit ZKFC from reaching a ZooKeeper server when another one took the lock. */
+/** What kept a fit ZKFC from reaching a ZooKeeper server, or slowed it down, when another one took the lock. */
 function connectionCulprits(account: Account, pair: Pair, electedMs: number): Some {
   const { connectedMs = -Infinity, disconnectedMs } = factsOf(account, pair.zkfc.id);
   const wasConnected = disconnectedMs === undefined ? connectedMs <= electedMs : disconnectedMs > electedMs;
   const faults = since(account, electedMs).filter(({ atMs }) => atMs <= electedMs);
-  if (wasConnected || isUnfit(account, pair, faults)) return [];
-  return faults.filter((each) => affectsPath(each, pair.zkfc, membersOf(account, 'zookeeper')));
+  const servers = membersOf(account, 'zookeeper');
+  if (isUnfit(account, pair, faults)) return blockedCallCulprits(account, pair, faults);
+  return faults.filter((each) =>
+    wasConnected
+      ? servers.every((server) => affectsLink(each, pair.zkfc, server))
+      : affectsPath(each, pair.zkfc, servers),
+  );
+}
+
+/**
+ * A ZKFC that reconnects calls its NameNode, and takes no lock until that answers. Otherwise it would have kept the
+ * lock for its NameNode, which costs nothing once that is fit again.
+ */
+function blockedCallCulprits(account: Account, pair: Pair, faults: Some): Some {
+  const { connectedMs = -Infinity, joinedMs = -Infinity, hasLeft } = factsOf(account, pair.zkfc.id);
+  const earlier = faults.filter(({ atMs }) => atMs <= connectedMs);
+  const isBlocked = earlier.some(
+    ({ kind, role, atMs }) => kind === 'paused' && role === pair.nameNode.id && atMs > joinedMs,
+  );
+  if (!isBlocked || hasLeft || isUnfit(account, pair, inForce(account))) return [];
+  return earlier.filter((each) => affectsPath(each, pair.zkfc, membersOf(account, 'zookeeper')));
 }
 
 /** A NameNode that took over soon after its start is in safe mode. Another one would not have been. */
@@ -135,8 +162,9 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
   const isMissing: Test = (some) => membersOf(account, 'datanode').some((node) => !reaches(some, nameNode, node));
   const others = pairsOf(account).filter((pair) => pair.nameNode !== nameNode);
   const restart = account.disturbances.filter(({ kind, role }) => kind === 'down' && role === nameNode.id).slice(-1);
-  // Had it been running, it would have aborted for want of a journal.
-  const journal = reasonsSince(account, (restart[0]?.endedMs ?? NOW) - SAME_REPAIR_MS, (some) =>
+  // Had it been running, it would have aborted for want of a journal, unless that was back before the lock was free.
+  const neededMs = Math.max((restart[0]?.endedMs ?? NOW) - SAME_REPAIR_MS, election?.beganMs ?? -Infinity);
+  const journal = reasonsSince(account, neededMs, (some) =>
     lacksJournal(
       account,
       nameNode,
@@ -146,10 +174,23 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
   // A JournalNode's disk is the same for every NameNode, so it did not decide which one took over.
   const isOwn = (each: Disturbance): boolean =>
     each.kind !== 'fault' || membersOf(account, 'journalnode').every((node) => canWrite([each], node));
+  // The journal plays no part in an election, so a fault of it that ended earlier matters only to a writer.
+  const mayMatter = (pair: Pair, each: Disturbance): boolean =>
+    (each.endedMs ?? NOW) >= (election?.beganMs ?? beganMs) ||
+    (factsOf(account, pair.nameNode.id).promotionMs ?? -Infinity) >= beganMs ||
+    pair.nameNode.id === from ||
+    isUnhealthy(pair, [each]) ||
+    affectsPath(each, pair.zkfc, membersOf(account, 'zookeeper'));
+  const wasUnfit = (pair: Pair, some: Some): boolean =>
+    isUnfit(
+      account,
+      pair,
+      some.filter((each) => isOwn(each) && mayMatter(pair, each)),
+    );
   return [
     ...(journal.length > 0 ? journal : restart),
     ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
-    ...others.flatMap((pair) => reasonsSince(account, unfitMs, (some) => isUnfit(account, pair, some.filter(isOwn)))),
+    ...others.flatMap((pair) => reasonsSince(account, unfitMs, (some) => wasUnfit(pair, some))),
     ...others.flatMap((pair) => (election === undefined ? [] : connectionCulprits(account, pair, election.endedMs))),
     // The fault for which another one lost the role may have ended before that.
     ...(cause !== undefined && from !== nameNode.id ? partsOf(account, cause) : []),

@@ -168,7 +168,11 @@ export function withWriterGap(outages: Outages, account: Account, fromMs: number
   if (toMs - fromMs < LONG_MS || active === undefined) return outages;
   // The write can return only after the fault that held it up has ended.
   const present = slowersOf(account, active, inForce(account));
-  const cause = causeFrom(present.length > 0 ? present : slowersOf(account, active, since(account, fromMs)), fromMs);
+  const slowers = present.length > 0 ? present : slowersOf(account, active, since(account, fromMs));
+  // Before its first write to a new active, the writer tries the other NameNodes, and may wait for a frozen one.
+  const isFirst = account.last !== undefined && account.last.servedMs === undefined;
+  if (isFirst && slowers.length === 0) return outages;
+  const cause = causeFrom(slowers, fromMs);
   const outage = { beganMs: fromMs, endedMs: toMs, measured: { fromMs, toMs }, cause, shares: [], takeovers: [] };
   return { ...outages, ended: appended(outages, { ...outage, from: active.id, to: active.id }) };
 }

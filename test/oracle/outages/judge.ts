@@ -80,11 +80,20 @@ const earlyRepairOf = ({ startMs }, { index, atMs }, { fromMs, toMs }) => ({
   untilMs: Math.round((Math.max(fromMs, atMs) + toMs) / 2 - startMs),
 });
 
-/** A fault that was repaired earlier can have left the role with a NameNode that has trouble of its own. */
-async function hasOnlyMovedActive(run, fault, gap, runWithout) {
+/**
+ * A fault that has moved the active role before this outage has also decided which NameNode meets the other faults. So
+ * it is judged by a repair at that NameNode's first write, which must shorten the outage exactly if it is named.
+ * One that was over before the outage need not be named.
+ */
+async function isRightAfterMove(run, fault, gap, runWithout, isNamed) {
   const activeIn = ({ acks }) => acks.findLast(({ atMs }) => atMs <= gap.fromMs)?.by;
-  const isRepaired = run.startMs + run.drawn.faults[fault.index].untilMs < gap.fromMs;
-  return isRepaired && activeIn(run) !== activeIn(await runWithout([fault.index]));
+  if (activeIn(run) === activeIn(await runWithout([fault.index]))) return false;
+  if (!isNamed && run.startMs + run.drawn.faults[fault.index].untilMs < gap.fromMs) return true;
+  const first = run.acks.find(({ by, atMs }) => by === activeIn(run) && atMs > fault.atMs);
+  if (!(first?.atMs <= gap.fromMs)) return false;
+  const repair = { index: fault.index, untilMs: Math.ceil(first.atMs - run.startMs) };
+  const savedMs = gap.toMs - gap.fromMs - downMsIn(await runWithout([], 0, repair), gap);
+  return isNamed ? savedMs > NOISE_MS : savedMs <= STEP_MS;
 }
 
 /**
@@ -160,7 +169,8 @@ export async function* complaintsAboutFaults(run, listed, runWithout, onChance =
       const isNamed = fault.names.some((name) => named.includes(name) && isOwn(name));
       const isWrong = isNamed ? isUnchanged : isShorter;
       if (!isWrong(withoutMs) || (!isNamed && isListedEarlier(run, fault, gap, listed))) continue;
-      if (await (isNamed ? isRedundant : hasOnlyMovedActive)(run, fault, gap, runWithout)) continue;
+      if (isNamed && (await isRedundant(run, fault, gap, runWithout))) continue;
+      if (await isRightAfterMove(run, fault, gap, runWithout, isNamed)) continue;
       if (isNamed && isShorter(downMsIn(await runWithout([], 0, earlyRepairOf(run, fault, gap)), gap))) continue;
       if (!isNamed && (await hasOnlyHastenedElection(run, fault, gap, runWithout, isShorter))) continue;
       const wrong = isNamed ? 'is named, and changes nothing' : `cost ${Math.round(lengthMs - withoutMs)} ms, unnamed`;

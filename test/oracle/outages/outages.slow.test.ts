@@ -19,7 +19,8 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
   : [
       31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679, 10207, 455006, 455132, 455170,
-      455183, 455189, 455273, 878654, 16459, 74219, 59171, 303322, 980448, 980457, 241044, 415136, 523717,
+      455183, 455189, 455273, 878654, 16459, 74219, 59171, 303322, 980448, 980457, 241044, 415136, 523717, 703822,
+      703824, 703848, 699046, 692837, 692850, 692855,
     ];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
@@ -57,7 +58,7 @@ test.for(seeds)('the events give every outage, with the faults that prolonged it
  */
 const panelSeeds = [
   ...seedsOf(1, 4),
-  ...(process.env.ORACLE_SEEDS ? [] : [340004, 340028, 340034, 571766, 455253, 878654]),
+  ...(process.env.ORACLE_SEEDS ? [] : [340004, 340028, 340034, 571766, 455253, 878654, 241913]),
 ];
 
 test.for(panelSeeds)('the dashboard lists the same, and its panel is consistent: seed %i', async (seed) => {
