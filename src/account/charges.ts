@@ -1,6 +1,7 @@
 /** Charges the time of an outage to the faults that were awaited, from one entry to the next. */
 import {
   culpritsOf,
+  disablesAll,
   ensembleCulprits,
   isUnfitBy,
   needlessExpiryOf,
@@ -86,11 +87,15 @@ export function charged<T extends Outage & Charges>(outage: T, origins: Origins,
   };
 }
 
-/** While the journal is awaited and no NameNode could write to it, nothing else makes a difference. */
+/**
+ * Nothing else makes a difference while the journal is awaited and no NameNode could write to it, or while the lock is
+ * free and one fault disables every candidate.
+ */
 function decisive(account: Account, culprits: readonly Culprit[]): readonly Culprit[] {
   const faults = culprits.flatMap((each) => partsOf(account, each)).filter(({ endedMs }) => endedMs === undefined);
   const journal = reasonsFor(faults, (some) => isJournalLost(account, some));
-  return journal.length === 0 ? culprits : culprits.filter(({ text }) => journal.some((each) => each.text === text));
+  const total = journal.length > 0 || account.lock ? journal : faults.filter((each) => disablesAll(account, each));
+  return total.length === 0 ? culprits : culprits.filter(({ text }) => total.some((each) => each.text === text));
 }
 
 const isJournalLost = (account: Account, some: readonly Disturbance[]): boolean =>

@@ -108,6 +108,10 @@ const isUnfit = (account: Account, pair: Pair, some: Some): boolean =>
 export const isUnfitBy = (account: Account, some: Some): boolean =>
   pairsOf(account).some((pair) => isUnfit(account, pair, some));
 
+/** Whether this one fault keeps every NameNode from becoming active. */
+export const disablesAll = (account: Account, fault: Disturbance): boolean =>
+  fault.kind === 'fault' && account.isAutomatic && pairsOf(account).every((pair) => isUnfit(account, pair, [fault]));
+
 const journalCulprits = (account: Account, nameNode: Member, sinceMs: number): Some =>
   firstOf(
     () => reasonsSince(account, NOW, (some) => lacksJournal(account, nameNode, some)),
@@ -209,11 +213,12 @@ function electionCulprits(account: Account, { beganMs: sinceMs, from }: Takeover
     !factsOf(account, pair.zkfc.id).hasFailedCheck && !isUnhealthy(pair, faults);
   const ready = pairs.filter((pair) => isHealthy(pair) && !isCutOff(account, pair.zkfc, faults));
   const found = ready.flatMap(({ zkfc }) => zooKeeperCulprits(account, zkfc, sinceMs));
-  const quicker = pairs.filter(
-    ({ nameNode, zkfc }) => nameNode.id !== from && !found.some((each) => affectsPath(each, zkfc, servers)),
-  );
-  if (found.length > 0)
-    return [...found, ...quicker.flatMap((pair) => faults.filter((each) => isUnhealthy(pair, [each])))];
+  const quicker = pairs.filter(({ zkfc }) => !found.every((each) => affectsPath(each, zkfc, servers)));
+  const keepsOut = (pair: Pair, each: Disturbance): boolean =>
+    isUnhealthy(pair, [each])
+      ? pair.nameNode.id !== from
+      : isCutOff(account, pair.zkfc, [each]) && !isHalted(faults, pair.nameNode.id);
+  if (found.length > 0) return [...found, ...quicker.flatMap((pair) => faults.filter((each) => keepsOut(pair, each)))];
   return pairs.flatMap((pair) =>
     isHealthy(pair)
       ? zooKeeperCulprits(account, pair.zkfc, sinceMs)

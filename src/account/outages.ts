@@ -1,4 +1,5 @@
 /** Follows the outages of a nameservice beside its account: when they begin and end, and what caused them. */
+import { SLOW_CALL_MS } from '../base/timer-report.js';
 import { charged, newCharges, type Charges } from './charges.js';
 import { aftermathOf } from './culprits.js';
 import { withOrigins, type Origins } from './origins.js';
@@ -98,7 +99,9 @@ function withBeginning(outages: Outages, from: string, stall: Stall, atMs: numbe
   const { ended, closed } = outages;
   const { slowSinceMs, isWrite = false } = stall;
   const beganMs = Math.max(slowSinceMs ?? atMs, closed?.chargedMs ?? -Infinity);
-  if (closed !== undefined && beganMs - closed.chargedMs <= MOMENT_MS && !(closed.isWrite && isWrite))
+  // No write has shown that it recovered from a slow roll, and the next one is not reported until it is slow too.
+  const apartMs = closed?.isSlow && !closed.isWrite ? SLOW_CALL_MS : MOMENT_MS;
+  if (closed !== undefined && beganMs - closed.chargedMs <= apartMs && !(closed.isWrite && isWrite))
     return { ...outages, open: closed, ended: ended.at(-1)?.beganMs === closed.beganMs ? ended.slice(0, -1) : ended };
   const start = { beganMs, from, cause: causeFrom([], beganMs), takeovers: [], ...newCharges(beganMs) };
   return { ...outages, open: { ...start, isSlow: slowSinceMs !== undefined, isWrite, isOfFailover: true } };
