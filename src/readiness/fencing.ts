@@ -43,7 +43,9 @@ export function fencingConcerns(cluster: Cluster, zkfc: RoleState, target: RoleS
   // A former active that is running needs no fencing if it obeys transitionToStandby, unless a method already hangs.
   const holder = cluster.role(cluster.service.lockHolder?.id);
   const mayHang = holder !== undefined && cluster.zkfcOf(holder) === zkfc && config.fencing.some(isHanging);
-  const obeys = cluster.active === undefined && target.answers && isUsable(request) && !mayHang;
+  // An observer refuses every request of a ZKFC.
+  const accepts = target.answers && target.haState !== 'OBSERVER';
+  const obeys = cluster.active === undefined && accepts && isUsable(request) && !mayHang;
   if (mismatch.length > 0 || obeys) return mismatch;
   if (zkfc.configSource === 'conflict')
     return [unverified('fencing', 'unknown', `the files and /conf disagree on the fencing methods of ${zkfc.id}`)];

@@ -140,10 +140,11 @@ export function promotionOf(
   };
 }
 
-/** A former active that runs again obeys transitionToStandby, so no fencing method is tried. */
+/** A NameNode that runs again, or leaves the observer state, obeys transitionToStandby, so no fencing method is tried. */
 function withoutFencing(cluster: Cluster, { id, remedy, keepsLock }: Concern): Repair | undefined {
   const old = cluster.role(cluster.service.breadcrumb);
   if (id !== 'fencing' || remedy.command !== undefined || keepsLock || cluster.isWatched || !old) return undefined;
+  if (old.answers && old.haState === 'OBSERVER') return absenceOf(cluster, old)?.remedy;
   const step = processProblem(cluster, old)?.remedy;
   return step?.causes && { ...step, purpose: `, so that ${old.id} needs no fencing` };
 }

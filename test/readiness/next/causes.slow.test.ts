@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { roleRows } from '../../../src/dashboard/rows.js';
 import { planRound } from '../../../src/drill/kill-active/precondition.js';
 import { DEFAULT_SHAPE } from '../../oracle/cases.js';
+import { openCase } from './cause-cases.js';
 import { openCluster } from './cluster.js';
 import { followNext } from './follow.js';
 import { breakCluster, perform, SET_UP } from './mistakes.js';
@@ -159,6 +160,16 @@ test.for([
   await perform(cluster, [command]);
   await cluster.pass(10_000);
   expect(await cluster.check()).not.toContain('[no-active]');
+});
+
+test('an observer that the breadcrumb names must become a standby if it cannot be fenced', async () => {
+  const cluster = await openCase(50741);
+  onTestFinished(() => cluster.arena.close());
+  const { next } = await observe(cluster);
+  expect(next.command).toBe('haadmin -transitionToStandby --forcemanual nn2');
+  await perform(cluster, [next.command]);
+  await cluster.pass(5000);
+  expect((await observe(cluster)).active).toBeDefined();
 });
 
 const NO_JOURNAL = ['kill journalnode', 'kill nn1'];
