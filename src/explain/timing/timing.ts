@@ -2,7 +2,17 @@
 import { SESSION_TIMEOUT } from '../../base/timer-keys.js';
 import { findFailure } from '../../logs/messages/failures.js';
 import type { Diagnosis, Incident } from '../incident.js';
-import { byTime, differ, evidenceOf, groupBy, isTimed, MINUTE_MS, named, type Observation } from '../observation.js';
+import {
+  byTime,
+  differ,
+  evidenceOf,
+  firstFrom,
+  groupBy,
+  isTimed,
+  MINUTE_MS,
+  named,
+  type Observation,
+} from '../observation.js';
 import { rootExceptionOf } from '../../logs/quote.js';
 import { forcedTakeover } from '../rules/interventions.js';
 import type { Verdict } from '../rules/rule.js';
@@ -77,11 +87,20 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
 function servingOf({ all, to, attempt, episode }: Scene): Observation | undefined {
   const since = episode.alarms.findLast(named('promotion-started', 'writing')) ?? attempt;
   if (to === undefined || since === undefined) return undefined;
-  return all.find(
-    (seen) =>
-      seen.name === 'services-started' && isTimed(seen) && seen.at >= since.at && !differ(seen.daemon.member, to),
+  const isServing = (seen: Observation): boolean =>
+    seen.name === 'services-started' && isTimed(seen) && seen.at >= since.at && !differ(seen.daemon.member, to);
+  // The next incident can begin before this promotion is complete.
+  const { observations } = since.daemon;
+  const next = firstFrom(
+    observations,
+    since.at,
+    (seen) => isServing(seen) || (seen.at > since.at && endsPromotion(seen)),
   );
+  return all.find(isServing) ?? (since.name === 'writing' && next && isServing(next) ? next : undefined);
 }
+
+const endsPromotion = ({ name, pattern }: Observation): boolean =>
+  name === 'promotion-started' || pattern.enters === 'starting';
 
 const endsAttempt = named(
   'journal-failed',
