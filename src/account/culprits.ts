@@ -191,13 +191,17 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
       pair,
       some.filter((each) => isOwn(each) && mayMatter(pair, each)),
     );
+  const lostBy = cause !== undefined && from !== nameNode.id ? partsOf(account, cause) : [];
   return [
     ...(journal.length > 0 ? journal : restart),
     ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
     ...others.flatMap((pair) => reasonsSince(account, unfitMs, (some) => wasUnfit(pair, some))),
     ...others.flatMap((pair) => (election === undefined ? [] : connectionCulprits(account, pair, election.endedMs))),
     // The fault for which another one lost the role may have ended before that.
-    ...(cause !== undefined && from !== nameNode.id ? partsOf(account, cause) : []),
+    ...firstOf(
+      () => reasonsFor(lostBy, (some) => isUnfitBy(account, some)),
+      () => lostBy,
+    ),
   ];
 }
 

@@ -60,7 +60,9 @@ async function isRedundant(run, fault, gap, runWithout) {
   // Without it, the wait was for fencing. Only an attempt shows whether that works, and this run may not have had one.
   const { fences } = await runWithout([fault.index]);
   const repairs = others.flatMap(({ index }) => run.startMs + run.drawn.faults[index].untilMs || []);
-  const ends = [run.startMs + run.drawn.repairMs, ...repairs.filter((atMs) => Math.abs(atMs - gap.toMs) < STEP_MS)];
+  const elected = run.entries.findLast(({ event, wallMs }) => event?.type === 'LockCreated' && wallMs < gap.toMs);
+  const isLast = (atMs) => [gap.toMs, elected?.wallMs].some((endMs) => Math.abs(atMs - endMs) < STEP_MS);
+  const ends = [run.startMs + run.drawn.repairMs, ...repairs.filter(isLast)];
   if (fences.some(({ fromMs, toMs }) => fromMs < gap.toMs && ends.some((atMs) => fromMs < atMs && atMs < toMs)))
     return true;
   // A failover can be over between two writes.
