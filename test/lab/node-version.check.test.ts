@@ -1,8 +1,10 @@
 /** An unsupported Node is refused by every entry point, by the rule in package.json. */
-import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { nodeProblem } from '../../lab/node-version.cjs';
 
 const root = join(import.meta.dirname, '../..');
@@ -28,6 +30,21 @@ test.each([
 ])("in a lab, an old Node hands %j to the lab's", (args, code, output) => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [...elsewhere, ...args], inLab);
   expect([status, `${stdout}${stderr}`]).toEqual([code, expect.stringMatching(output)]);
+});
+
+test.each(['SIGINT', 'SIGTERM', 'SIGHUP'])("%s reaches the lab's Node, and ends both processes", async (signal) => {
+  const dir = mkdtempSync(join(tmpdir(), 'halab-node-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  writeFileSync(
+    join(dir, 'command.cjs'),
+    `if (process.env.IS_CHILD) { console.log(process.pid); process.stdin.resume(); }
+    else { process.env.IS_CHILD = '1'; require(process.argv[2])(process.execPath); }`,
+  );
+  const parent = spawn(process.execPath, [join(dir, 'command.cjs'), join(root, 'lab/other-node.cjs')]);
+  const [pid] = await once(parent.stdout, 'data');
+  parent.kill(signal);
+  expect(await once(parent, 'exit')).toEqual([null, signal]);
+  expect(() => process.kill(Number(pid), 0)).toThrow('ESRCH');
 });
 
 test.each([
