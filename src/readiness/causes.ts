@@ -8,7 +8,7 @@ import type { Remedy, RootCause } from './readiness.js';
 
 /** A Repair is a remedy, and the root causes that it removes if they are known. */
 export interface Repair extends Remedy {
-  readonly causes?: readonly RootCause[];
+  readonly causes?: readonly RootCause[] | undefined;
   /** The condition that it ends, if that is more specific than the finding's. */
   readonly condition?: ObservableRef | undefined;
   /** It continues the step's sentence: ` to regain a standby`. */

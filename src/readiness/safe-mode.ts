@@ -56,7 +56,8 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
       const isManual = safeModeReason === 'manual';
       const evidence = isManual ? `Safe mode was turned on manually on ${id}.` : `${id} is low on disk space.`;
       const missing = missingReports(cluster, nameNode);
-      if (missing !== undefined) return lacksReports(`${evidence} ${missing}`, { transient: false });
+      // The reports should come first, but what holds them up is no cause of this safe mode.
+      if (missing !== undefined) return lacksReports(`${evidence} ${missing}`, { transient: false, causes: undefined });
       // Without an address, the command would also end another NameNode's wait for its block reports.
       const leave = `hdfs dfsadmin -fs hdfs://${hostPortText(nameNode.address, nameNode.port)} -safemode leave`;
       const step = cluster.isWatched

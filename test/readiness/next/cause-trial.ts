@@ -58,18 +58,25 @@ const lacks =
     finding.id === 'no-active' ? active !== undefined : !findings.some((each) => isSame(each, finding));
 
 /** Besides the root causes, a headline can name a setting or a state that a command ends. */
-function causesIn(headline, finding, { findings }) {
+function causesIn(headline, finding, { findings, roles }) {
+  // The printed step may only prepare for this command.
+  const commandOf = (each) => {
+    const isOfSafeMode = ['standby-safe-mode', 'standby-unhealthy'].includes(each.id);
+    const role = roles.find(({ id, safeModeReason }) => each.roles.includes(id) && safeModeReason === 'manual');
+    if (!isOfSafeMode || role === undefined) return each.command;
+    return `hdfs dfsadmin -fs hdfs://${role.address}:${role.port} -safemode leave`;
+  };
   const states = findings.filter(
     (each) =>
       each.rootCauses.length === 0 &&
-      (each.id === 'no-active' ? /^haadmin -transitionToStandby/ : /^(hdfs|haadmin|restart)/).test(each.command),
+      (each.id === 'no-active' ? /^haadmin -transitionToStandby/ : /^(hdfs|haadmin|restart)/).test(commandOf(each)),
   );
   return [
     ...finding.rootCauses,
     ...(headline.includes('fencing command') ? [{ type: 'fencing', summary: 'the fencing command' }] : []),
     ...states
       .filter((each) => each === finding || each.blocksPromotion)
-      .map(({ command, summary }) => ({ type: 'command', target: command, summary })),
+      .map((each) => ({ type: 'command', target: commandOf(each), summary: each.summary })),
   ];
 }
 
