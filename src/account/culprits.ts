@@ -68,7 +68,12 @@ const leadersUnder = (account: Account, some: Some): readonly Member[] =>
 
 /** What has taken ZooKeeper's quorum or its leader away. */
 export function ensembleCulprits(account: Account, sinceMs: number): Some {
-  if (membersOf(account, 'zookeeper').length === 0) return [];
+  const servers = membersOf(account, 'zookeeper');
+  if (servers.length === 0) return [];
+  // Until a follower has noticed that the leader is frozen, a quorum of the others would be of no use.
+  const frozen = inForce(account).filter(({ kind, role }) => kind === 'paused' && role === account.leader);
+  const awake = servers.filter(({ id }) => !isHalted(inForce(account), id));
+  if (frozen.length > 0 && awake.length > 0 && !awake.some(({ id }) => factsOf(account, id).isLooking)) return frozen;
   const canLead = (some: Some, server: string): boolean => leadersUnder(account, some).some(({ id }) => id === server);
   return [
     ...reasonsSince(account, sinceMs, (some) => leadersUnder(account, some).length === 0),
