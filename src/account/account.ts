@@ -227,7 +227,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'ElectionLeft':
       return lockGivenUp(withFacts(account, role, { hasLeft: true }), role, atMs);
     case 'LockLost':
-      return lockLost(account, role, event.session, atMs);
+      return lockLost(withFacts(account, role, { lockLostMs: atMs }), role, event.session, atMs);
     case 'LockCreated':
       return lockCreated(
         withFacts(account, role, { isPromoting: false, answeredMs: undefined }),

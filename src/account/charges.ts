@@ -13,8 +13,8 @@ import type { Phase } from './failover.js';
 import { traced, type Origins } from './origins.js';
 import type { Culprit, Outage, Share } from './outage.js';
 import { progressOf } from './progress.js';
-import { lockSilentSince, reasonsFor } from './reach.js';
-import { memberOf, membersOf, partsOf, type Account, type Disturbance } from './state.js';
+import { lockSilentSince, reasonsFor, SAME_COMMAND_MS } from './reach.js';
+import { factsOf, memberOf, membersOf, partsOf, type Account, type Disturbance } from './state.js';
 import { isPast } from './takeover.js';
 import { blockingTimer } from './waits.js';
 import { lacksJournal, stallOf } from './write-path.js';
@@ -138,10 +138,13 @@ function wastedShares({ before, after }: Step): readonly Share[] {
   if (failed === undefined) return [];
   const { phase, candidates, fromMs } = failed;
   const sinceMs = known?.find((each) => each.phase === phase)?.toMs ?? fromMs;
-  const roles = candidates.flatMap((id) => [id, memberOf(before, id)?.zkfc]);
-  const loss = before.disturbances.find(
-    ({ role, atMs, isEffect }) => role && roles.includes(role) && !isEffect && atMs > sinceMs,
-  );
+  const endsAttemptOf = (id: string, { role, atMs }: Disturbance): boolean => {
+    const zkfc = memberOf(before, id)?.zkfc;
+    const { lockLostMs = -Infinity } = factsOf(before, zkfc);
+    const wasOver = lockLostMs > sinceMs && atMs > lockLostMs + SAME_COMMAND_MS;
+    return role !== undefined && [id, zkfc].includes(role) && atMs > sinceMs && !wasOver;
+  };
+  const loss = before.disturbances.find((each) => !each.isEffect && candidates.some((id) => endsAttemptOf(id, each)));
   return loss === undefined
     ? []
     : [{ text: loss.text, disturbanceIds: loss.disturbanceIds, phase, ms: loss.atMs - sinceMs }];

@@ -100,6 +100,8 @@ export interface RoleFacts {
   readonly hasFailedCheck?: boolean;
   /** The latest health check of a ZKFC got no answer. */
   readonly isUnanswered?: boolean;
+  /** When a ZKFC last reported that it had lost the lock. */
+  readonly lockLostMs?: number;
   /** When a ZKFC began the fencing that it has not finished. That goes on even if it has lost the lock. */
   readonly fencingMs?: number | undefined;
   /** A ZKFC has asked its NameNode to become active since it took the lock. */

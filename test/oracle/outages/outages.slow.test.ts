@@ -8,19 +8,13 @@ import { complaintsAboutFaults, complaintsAboutList } from './judge.js';
 import { contradictionsIn, panelWatcher, WRITER_PAUSE_MS } from './panel.js';
 import { historiesOf, runOutages } from './run.js';
 
-/**
- * Hidden faults, origins of aborts, effects after a repair, slow rolls, a blocked ZKFC, a powerless host, a race,
- * the kill of a paused process, a promotion that meets two faults in turn, a start that waits for the journal,
- * faults that are over when the next step begins, one that hastens an election, one that costs a lock that
- * would have been kept, two that keep a quicker candidate out of the election, a failed start that no step awaits,
- * one failover with two outages, and a ZKFC that goes on fencing after a pause.
- */
+/** Seeds that once failed, each for another reason. */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
   : [
       31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679, 10207, 455006, 455132, 455170,
       455183, 455189, 455273, 878654, 16459, 74219, 59171, 303322, 980448, 980457, 241044, 415136, 523717, 703822,
-      703824, 703848, 699046, 692837, 692850, 692855, 784614, 784639, 372587, 353309, 263303, 129341,
+      703824, 703848, 699046, 692837, 692850, 692855, 784614, 784639, 372587, 353309, 263303, 129341, 766918,
     ];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
