@@ -68,7 +68,7 @@ export function demotingHold(account: Account, nameNode: Member): Disturbance | 
   );
 }
 
-/** What has held up another ZKFC's fencing since before this term. Its late request still demotes the NameNode. */
+/** What has held up the fencing of a ZKFC that has lost the lock. Its late request still demotes the NameNode. */
 function delayOfFencing(account: Account, active: Member): Disturbance | undefined {
   const delays = membersOf(account, 'zkfc').flatMap((zkfc) => {
     const { fencingMs } = factsOf(account, zkfc.id);

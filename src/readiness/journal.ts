@@ -309,13 +309,10 @@ function gapConcerns(
     const found = segmentWith(segments, next);
     if (found === undefined) {
       // The active reports its new segment before the JournalNodes have finalized the previous one.
-      if (!nodes.some(({ txid = '0' }) => BigInt(txid) >= open))
-        return [
-          {
-            ...unverified('edits-gap', 'unknown', `${active.id} is rolling its edit log`),
-            remedy: waitFor('for the roll'),
-          },
-        ];
+      if (!nodes.some(({ txid = '0' }) => BigInt(txid) >= open)) {
+        const rolling = unverified('edits-gap', 'unknown', `${active.id} is rolling its edit log`);
+        return [{ ...rolling, remedy: waitFor('for the roll to finish') }];
+      }
       const unlisted = nodes.find(({ unreadSegments }) => unreadSegments === undefined);
       const evidence = `No finalized segment on ${idsOf(nodes)} contains transaction ${next}.`;
       const isOnNoDisk = standby.stored?.missingTxid === `${next}`;

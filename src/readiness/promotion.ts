@@ -140,7 +140,7 @@ export function promotionOf(
   };
 }
 
-/** A NameNode that runs again, or leaves the observer state, obeys transitionToStandby, so no fencing method is tried. */
+/** A NameNode that runs again or leaves the observer state obeys transitionToStandby, and then needs no fencing. */
 function withoutFencing(cluster: Cluster, { id, remedy, keepsLock }: Concern): Repair | undefined {
   const old = cluster.role(cluster.service.breadcrumb);
   if (id !== 'fencing' || remedy.command !== undefined || keepsLock || cluster.isWatched || !old) return undefined;
