@@ -16,18 +16,19 @@ const STARTED_MS = 1000;
  * few lasting processes also add what they have compiled.
  */
 const MOST_ADDITIONS = 5;
-const MOST_SUBCOMMANDS = 100;
+const MOST_PATHS = 200;
 
 const modules = new Map();
 const scripts = new Map();
 const deferred = new Map();
 let isLasting = false;
 let isFresh = false;
+let loadedLength = 0;
 let cache = emptyCache();
 
 /** `places` has the offset and length of each chunk's code in the open file. */
 function emptyCache() {
-  return { additions: 0, subcommands: [], places: new Map(), fd: undefined, memory: undefined };
+  return { additions: 0, paths: [], places: new Map(), fd: undefined, ino: undefined, memory: undefined };
 }
 
 /** The file has the length of its index, the index as JSON, and then each chunk's code. */
@@ -35,17 +36,17 @@ function openCache(path) {
   try {
     // It stays open, because another process may replace it.
     const fd = fs.openSync(path);
-    const memory = new ArrayBuffer(0, { maxByteLength: fs.fstatSync(fd).size });
-    const opened = { fd, memory };
+    const { size, ino } = fs.fstatSync(fd);
+    const opened = { fd, ino, memory: new ArrayBuffer(0, { maxByteLength: size }) };
     const indexLength = readBytes(opened, 0, 4).readUInt32BE();
-    const { additions, subcommands, lengths } = JSON.parse(readBytes(opened, 4, indexLength).toString());
+    const { additions, paths, lengths } = JSON.parse(readBytes(opened, 4, indexLength).toString());
     const places = new Map();
     let offset = 4 + indexLength;
     for (const [name, length] of lengths) {
       places.set(name, [offset, length]);
       offset += length;
     }
-    return { ...opened, additions, subcommands, places };
+    return { ...opened, additions, paths, places };
   } catch {
     // This is the first start of the program.
     return emptyCache();
@@ -64,11 +65,12 @@ function cachedCode(name) {
   return place && readBytes(cache, ...place);
 }
 
-function writeCache(path, { additions, subcommands }) {
-  const code = new Map([...scripts].map(([name, script]) => [name, script.createCachedData()]));
+/** Replaces the code of the chunks in `own`, and keeps that of the others. */
+function writeCache(path, own, { additions, paths }) {
+  const code = new Map(own.map((name) => [name, scripts.get(name).createCachedData()]));
   for (const name of cache.places.keys()) if (!code.has(name)) code.set(name, Buffer.from(cachedCode(name)));
   const lengths = [...code].map(([name, bytes]) => [name, bytes.length]);
-  const index = Buffer.from(JSON.stringify({ additions, subcommands, lengths }));
+  const index = Buffer.from(JSON.stringify({ additions, paths, lengths }));
   const indexLength = Buffer.alloc(4);
   indexLength.writeUInt32BE(index.length);
   // The file is whole or absent, also after a loss of power.
@@ -90,7 +92,9 @@ function load(name) {
   const known = modules.get(name);
   if (known !== undefined) return known.exports;
   const filename = __dirname + sep + name;
-  const script = new Script(textOf(filename), { filename, cachedData: cachedCode(name) });
+  const text = textOf(filename);
+  const script = new Script(text, { filename, cachedData: cachedCode(name) });
+  loadedLength += text.length;
   const module = { exports: {} };
   modules.set(name, module);
   scripts.set(name, script);
@@ -147,21 +151,26 @@ function useCache(name, root) {
   const file = join(directory, `${name}-${fs.statSync(join(__dirname, name)).mtimeMs}`);
   const header = cacheHeader();
   cache = openCache(file);
-  // Each subcommand calls other functions of the same chunks, so the first run of each is saved.
-  const subcommand = process.argv.slice(2, 3).filter((word) => /^[a-z][a-z-]{0,19}$/.test(word));
-  const isNew = subcommand.some((word) => !cache.subcommands.includes(word));
-  isFresh = isNew && cache.subcommands.length < MOST_SUBCOMMANDS;
+  const subcommand = /^[a-z][a-z-]{0,19}$/.exec(process.argv[2] ?? '')?.[0] ?? '';
   const save = () => {
-    if (!isFresh && !(isLasting && cache.additions < MOST_ADDITIONS)) return;
+    // Each path through a program calls other functions of the same chunks, so the first run of each is saved.
+    const path = `${subcommand} ${loadedLength}`;
+    const isNew = !cache.paths.includes(path) && cache.paths.length < MOST_PATHS;
+    if (!isFresh && !(isLasting ? cache.additions < MOST_ADDITIONS : isNew)) return;
     // The flags are changed while simulation threads run, and the next start would reject what is saved then.
     if (cacheHeader() !== header) return;
-    // Other processes may have added chunks meanwhile.
+    // If another process has saved meanwhile, its functions are kept, and a later run adds those of this one.
+    const { ino } = cache;
     cache = openCache(file);
+    const isOvertaken = cache.ino !== ino && !isLasting;
+    const own = [...scripts.keys()].filter((name) => !isOvertaken || !cache.places.has(name));
     isFresh = false;
+    if (own.length === 0) return;
     try {
       fs.mkdirSync(directory, { recursive: true });
-      const subcommands = [...new Set([...cache.subcommands, ...subcommand])];
-      writeCache(file, { additions: cache.additions + Number(isLasting), subcommands });
+      // V8 drops the functions that a lasting process has stopped calling, so every path has to be saved again.
+      const paths = isLasting ? [] : isOvertaken ? cache.paths : [...new Set([...cache.paths, path])];
+      writeCache(file, own, { additions: cache.additions + Number(isLasting), paths });
     } catch {
       // The installation is read-only or the disk is full. The next start compiles again.
     }

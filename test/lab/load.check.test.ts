@@ -6,6 +6,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -99,11 +100,11 @@ describe('a deferred import', () => {
   });
 });
 
-test('the cache keeps the chunks of earlier runs, and is written again only for a new chunk or subcommand', () => {
+test('the cache keeps the chunks of earlier runs, and is written again only for a new path through them', () => {
   copyFileSync(fileURLToPath(new URL('../../lab/build/load.cjs', import.meta.url)), join(bundle, 'load.js'));
   writeFileSync(join(bundle, 'tool.js'), "require('./load.js')('./tool-program.js');\n");
   writePart('tool-program.js', "console.log(require('./' + process.argv[3]).word);");
-  for (const word of ['one', 'two']) writePart(`${word}.js`, `exports.word = '${word}';`);
+  for (const word of ['one', 'two', 'three']) writePart(`${word}.js`, `exports.word = '${word}';`);
   const cache = join(bundle, 'tool-cache');
   let before;
   const isSavedBy = (subcommand, word) => {
@@ -118,4 +119,29 @@ test('the cache keeps the chunks of earlier runs, and is written again only for 
   };
   const runs = ['up one', 'up one', 'up two', 'up one', 'down one', 'down two'];
   expect(runs.map((line) => isSavedBy(...line.split(' ')))).toEqual([true, false, true, false, true, false]);
+  const later = ['up three', 'down three', 'down three'];
+  expect(later.map((line) => isSavedBy(...line.split(' ')))).toEqual([true, true, false]);
+});
+
+test('a run keeps the functions that another has saved meanwhile, and its next run adds its own', () => {
+  copyFileSync(fileURLToPath(new URL('../../lab/build/load.cjs', import.meta.url)), join(bundle, 'load.js'));
+  writeFileSync(join(bundle, 'racer.js'), "require('./load.js')('./racer-program.js');\n");
+  writePart(
+    'racer-program.js',
+    `const [, program, own, other] = process.argv;
+    function first() { return 'text of the first function'; }
+    function second() { return 'text of the second function'; }
+    if (other) require('node:child_process').execFileSync(process.execPath, [program, other]);
+    (own === 'first' ? first : second)();`,
+  );
+  const cache = join(bundle, 'racer-cache');
+  const compiledAfter = (...words) => {
+    execFileSync(process.execPath, [join(bundle, 'racer.js'), ...words], { env: { HALAB_COMPILE_CACHE: cache } });
+    const file = readdirSync(cache, { recursive: true }).find((path) => path.includes('racer-program'));
+    return readFileSync(join(cache, file), 'latin1')
+      .match(/(?<=text of the )(first|second)/g)
+      .sort();
+  };
+  expect(compiledAfter('first', 'second')).toEqual(['second']);
+  expect(compiledAfter('first')).toEqual(['first', 'second']);
 });
