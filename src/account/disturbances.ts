@@ -3,7 +3,7 @@ import { isolationOf } from '../base/fault-parties.js';
 import { concerned, describeFault } from '../base/fault-text.js';
 import type { FaultInForce } from '../base/fault.js';
 import { REPORT_LAG_MS, threatOf } from './cause.js';
-import { inForce } from './reach.js';
+import { inForce, SAME_COMMAND_MS } from './reach.js';
 import {
   activeZkfcOf,
   memberOf,
@@ -47,6 +47,8 @@ function withLateCause(account: Account, end: Disturbance, reportedMs: number): 
     const { guessedFrom: first } = takeover.cause;
     if (first === undefined || Math.abs(reportedMs - first.atMs) >= REPORT_LAG_MS) return takeover;
     if (first.of !== 'health' && !isAnySymptom) return takeover;
+    // Unlike the report of an end, the step that injected it is dated before its effects.
+    if (end.step !== undefined && end.atMs > first.atMs + SAME_COMMAND_MS) return takeover;
     const { text, step, disturbanceIds } = end;
     const cause = { text, step, disturbanceIds, atMs: Math.min(end.atMs, first.atMs) };
     return withStart(takeover, newTakeover(takeover.from, cause, Math.max(takeover.beganMs, cause.atMs)));

@@ -13,14 +13,14 @@ import { seedsOf, trialsOf } from './seeds.js';
 
 /**
  * Unrelated steps and faults beside the cause, very brief service, a promotion as the run ends, the retry of a
- * write whose reply was lost, weights, a cause in two parts, two series of connection attempts to one NameNode, and a
- * lone write.
+ * write whose reply was lost, weights, a cause in two parts, two series of connection attempts to one NameNode, a
+ * lone write, and a step just after the first symptom.
  */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
   : [
       60316, 80343, 80638, 80787, 80880, 120040, 120282, 120951, 130197, 130693, 255018, 377144, 1143199, 986604, 88163,
-      285180, 81752, 470160, 829264,
+      285180, 81752, 470160, 829264, 790165,
     ];
 const seeds = [...seedsOf(1, 40), ...HARD_SEEDS, ...weightedSeeds()];
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);

@@ -16,7 +16,9 @@ const WIN_MS = 1000;
 
 /** The election, or the start of a standalone server, that restarted the timeout of the lock's session. */
 export function restartOfTimeout(scene: Scene, expiryMs: number, timeoutMs: number): Observation | undefined {
-  const near = between(scene.all, expiryMs - timeoutMs - TICK_MS - SYNC_MS, expiryMs);
+  // A session timeout is at least two ticks.
+  const tickMs = timeoutMs > 0 ? Math.min(TICK_MS, timeoutMs / 2) : TICK_MS;
+  const near = between(scene.all, expiryMs - timeoutMs - tickMs - SYNC_MS, expiryMs);
   const restart =
     near.findLast(isLeading) ??
     near.find((seen) => named('zk-elected', 'zk-standalone')(seen) && seen.at <= expiryMs - timeoutMs);
