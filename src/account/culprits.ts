@@ -159,6 +159,18 @@ function blockedCallCulprits(account: Account, pair: Pair, faults: Some): Some {
   return earlier.filter((each) => affectsPath(each, pair.zkfc, membersOf(account, 'zookeeper')));
 }
 
+/**
+ * Whether a successor would have aborted too, because the journal stayed away for as long again after the lock was
+ * free. Undefined unless the old active aborted for want of it.
+ */
+function outlastsAbort({ disturbances, last }: Account, journal: Some, freeMs = NOW): boolean | undefined {
+  const abort = disturbances.findLast(({ role, isAbort, atMs }) => isAbort && role === last?.from && atMs <= freeMs);
+  const lostMs = Math.max(...journal.map(({ atMs }) => atMs));
+  if (journal.length === 0 || abort === undefined || abort.atMs < lostMs) return undefined;
+  const backMs = Math.min(...journal.map(({ endedMs = NOW }) => endedMs));
+  return backMs - freeMs > abort.atMs - lostMs;
+}
+
 /** A NameNode that took over soon after its start is in safe mode. Another one would not have been. */
 function safeModeCulprits(account: Account, nameNode: Member): Some {
   const { safeModeMs = NOW, isKeptSafe } = factsOf(account, nameNode.id);
@@ -169,7 +181,6 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
   const unfitMs = Math.max(beganMs, (election?.beganMs ?? beganMs) - AFTERMATH_MS);
   const isCounting = account.timers.some(({ role, timer }) => role === nameNode.id && timer === 'safe-mode');
   const isMissing: Test = (some) => membersOf(account, 'datanode').some((node) => !reaches(some, nameNode, node));
-  const others = pairsOf(account).filter((pair) => pair.nameNode !== nameNode);
   const restart = account.disturbances.filter(({ kind, role }) => kind === 'down' && role === nameNode.id).slice(-1);
   // Had it been running, it would have aborted for want of a journal, unless that was back before the lock was free.
   const neededMs = Math.max((restart[0]?.endedMs ?? NOW) - SAME_REPAIR_MS, election?.beganMs ?? -Infinity);
@@ -180,6 +191,8 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
       some.filter(({ kind }) => kind === 'down'),
     ),
   );
+  const isDoomed = outlastsAbort(account, journal, election?.beganMs);
+  const others = isDoomed ? [] : pairsOf(account).filter((pair) => pair.nameNode !== nameNode);
   // A JournalNode's disk is the same for every NameNode, so it did not decide which one took over.
   const isOwn = (each: Disturbance): boolean =>
     each.kind !== 'fault' || membersOf(account, 'journalnode').every((node) => canWrite([each], node));
@@ -198,7 +211,7 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
     );
   const lostBy = cause !== undefined && from !== nameNode.id ? partsOf(account, cause) : [];
   return [
-    ...(journal.length > 0 ? journal : restart),
+    ...(journal.length > 0 && isDoomed !== false ? journal : restart),
     ...(isCounting ? [] : reasonsSince(account, safeModeMs, isMissing)),
     ...others.flatMap((pair) => reasonsSince(account, unfitMs, (some) => wasUnfit(pair, some))),
     ...others.flatMap((pair) => (election === undefined ? [] : connectionCulprits(account, pair, election.endedMs))),

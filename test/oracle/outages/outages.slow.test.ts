@@ -14,7 +14,7 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
   : [
       31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679, 10207, 455006, 455132, 455170,
       455183, 455189, 455273, 878654, 16459, 74219, 59171, 303322, 980448, 980457, 241044, 415136, 523717, 703822,
-      703824, 703848, 699046, 692837, 692850, 692855, 784614, 784639, 372587, 353309, 263303, 129341, 766918,
+      703824, 703848, 699046, 692837, 692850, 692855, 784614, 784639, 372587, 353309, 263303, 129341, 766918, 751003,
     ];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
@@ -45,6 +45,18 @@ test.for(seeds)('the events give every outage, with the faults that prolonged it
   const faults = trial.run.injected.map(({ names }) => names[0]).join('; ');
   expect(await complaintsAbout(trial, trial.listed), faults).toEqual([]);
 });
+
+test.for([14_000, 30_000, 50_000])(
+  'a NameNode that is down counts only if it would have outlived a journal that returns at %i ms',
+  async (untilMs) => {
+    const faults = [
+      { verb: 'kill', targets: ['active'], atMs: 20, untilMs },
+      { verb: 'kill', targets: ['journal-majority'], atMs: 2900, untilMs },
+    ];
+    const trial = await trialOf(751_003, { shape: DEFAULT_SHAPE, repairMs: untilMs, faults });
+    expect(await complaintsAbout(trial, trial.listed)).toEqual([]);
+  },
+);
 
 /**
  * An isolated leader, an outage between two writes, one in which the old active acknowledged a write, a ZKFC that
