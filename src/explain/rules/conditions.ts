@@ -126,24 +126,30 @@ export const silentDuringCheck = where(healthTimedOut, (check, scene) => {
 const wasDropped = (node: string, wait: Observation): boolean =>
   messagesOf(wait.daemon, 'journal-dropped').some((seen) => seen.at < beganAt(wait) - 1000 && dropsNode(node, seen));
 
-/** The old NameNode waited for the JournalNodes, and none on another host answered. */
-export const heardNoOtherHost = where(
-  (scene) => atOnset('journal-waiting')(scene)?.slice(-1),
-  (seen, { from }) =>
-    /so far: \[|No responses yet/.test(seen.record.message) &&
-    [
-      ...succeededIn(seen),
-      ...journalAnswers(seen).flatMap(({ node, reason }) =>
-        reason === 'silent' || reason === 'unreachable' || wasDropped(node, seen) ? [] : node,
-      ),
-    ].every((node) => [from?.host, from?.address].includes(node.replace(/:.*/, ''))),
-);
+/** The old NameNode waited for the JournalNodes, and those on other hosts gave no answer but for these reasons. */
+const heardOtherHostsOnly = (...reasons: readonly string[]): Condition =>
+  where(
+    (scene) => atOnset('journal-waiting')(scene)?.slice(-1),
+    (seen, { from }) =>
+      /so far: \[|No responses yet/.test(seen.record.message) &&
+      [
+        ...succeededIn(seen),
+        ...journalAnswers(seen).flatMap(({ node, reason }) =>
+          reasons.includes(reason) || wasDropped(node, seen) ? [] : node,
+        ),
+      ].every((node) => [from?.host, from?.address].includes(node.replace(/:.*/, ''))),
+  );
+
+export const heardNoOtherHost = heardOtherHostsOnly('silent', 'unreachable');
+
+/** A refusal comes at once, so it can precede a cut that the other answers have met. */
+export const mayHaveBeenCutOff = heardOtherHostsOnly('silent', 'unreachable', 'down');
 
 /** A ZKFC was without ZooKeeper when the old NameNode's wait ended. `isRecent` if both began together. */
 export const disconnectedDuringWait =
   (isRecent: boolean): Condition =>
   (scene) => {
-    const [wait] = heardNoOtherHost(scene) ?? [];
+    const [wait] = mayHaveBeenCutOff(scene) ?? [];
     if (wait === undefined) return undefined;
     // A ZKFC whose log has ended may have gone down with ZooKeeper's host.
     const states = scene.daemons
@@ -161,7 +167,7 @@ export const disconnectedDuringWait =
 
 /** A ZKFC lost ZooKeeper at about the time when the old NameNode began to wait. */
 export const disconnectedAsWaitBegan = where(disconnectedDuringWait(false), ({ at }, scene) =>
-  (heardNoOtherHost(scene) ?? []).some((wait) => at > beganAt(wait) - NEAR_MS),
+  (mayHaveBeenCutOff(scene) ?? []).some((wait) => at > beganAt(wait) - NEAR_MS),
 );
 
 /** The only ZooKeeper server is on the old NameNode's host, so its ZKFC's session says nothing about the network. */

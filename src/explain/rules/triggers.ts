@@ -18,6 +18,7 @@ import {
   healthFoundNoProcess,
   healthTimedOut,
   heardNoOtherHost,
+  mayHaveBeenCutOff,
   hostUnreachable,
   inFirstFence,
   isUnnoticed,
@@ -140,6 +141,17 @@ export const TRIGGERS: readonly Rule<Diagnosis>[] = [
     missing: ['journalnode', 'system'],
     summary:
       'No JournalNode on another host answered {from}, and ZooKeeper was out of reach too. ' +
+      'Its host may have been cut off.',
+  },
+  {
+    name: 'cannot-tell',
+    when: [mayHaveBeenCutOff, disconnectedAsWaitBegan, journalNodeWas(atOnset, 'silent')],
+    unless: [waitHasOtherCause],
+    also: [atOnset('quorum-timeout')],
+    candidates: ['journal-timeout', 'host-lost'],
+    missing: ['journalnode', 'system'],
+    summary:
+      'The other hosts refused {from} or did not answer, and ZooKeeper was out of reach too. ' +
       'Its host may have been cut off.',
   },
   {

@@ -79,6 +79,7 @@ test.each([
   ['a new leader that expires sessions on time has had a quorum', 37_597, 'intact'],
   ['the election of a ZKFC that has just rejoined proves no clock offset', 67_603, 'intact'],
   ['a ZKFC that gave up a slow promotion has not lost the lock with its session', 679_793, 'intact'],
+  ['a refusal just before a cut does not show that the other hosts could be reached', 505_377, 'intact'],
 ])('%s', async (_, seed, damage) => {
   const result = await evaluate(await recordSimulated(seed), damage);
   expect(result).toMatchObject({ isFalseAllClear: false, wrongCauses: [], inventedOffsets: 0 });
