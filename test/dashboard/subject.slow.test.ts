@@ -69,7 +69,8 @@ function judgeTimeline(text, { legend, drawn, axis }) {
   expect(axis, text).not.toMatch(/[▼▲]┴|\d[▼▲]|┴(?!\d\d:\d\d:\d\d)(?<!^ *[\d:]{8}┴)/);
 }
 
-const seeds = seedsOf(1, isExtended ? 60 : 5);
+/** In the last, the old active needs a JournalNode that was stopped before the failover. */
+const seeds = [...seedsOf(1, isExtended ? 60 : 5), ...(process.env.ORACLE_SEEDS ? [] : [492336])];
 
 const trials = trialsOf(async (seed) => {
   const subjects = [];

@@ -160,7 +160,10 @@ function finishedPanel(
       ...(holdups.length === 0 ? operatorItems(account, repairMs, width) : []),
       ...clientItems(service, width),
       ...nameNodeRemarks(scene, old, undefined, width),
-      ...nextStepItems(scene, groupFindings(findings)[0], width),
+      // The step of `check` can be about another problem.
+      ...nextStepItems(scene, groupFindings(findings)[0], width).filter(({ step }) =>
+        findings.some(({ command }) => command === step?.command),
+      ),
     ],
   };
 }
