@@ -1,4 +1,5 @@
 /** Whether the JournalNodes accept the active's edits, and whether a standby can recover and read them. */
+import { hostPortText } from '../base/host-port.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
@@ -254,8 +255,15 @@ function syncProblem(cluster: Cluster, active: RoleState, node: RoleState): Prob
   const remedy =
     isPending && !cluster.isWatched
       ? waitFor(`for ${id} to notice that ${node.id} has restarted`)
-      : advise('journal-out-of-sync', cluster.dfsadmin('-rollEdits'));
+      : advise('journal-out-of-sync', rollCommand(cluster, active));
   return problemOf(node, 'failed', '{} {is|are} out of sync until the next roll', evidence, remedy);
+}
+
+/** A client that is given the nameservice may try a frozen NameNode first, and waits for it without a timeout. */
+function rollCommand(cluster: Cluster, { address, port }: RoleState): string {
+  return cluster.ofKind('namenode').some(({ state }) => state === 'paused')
+    ? `hdfs dfsadmin -fs hdfs://${hostPortText(address, port)} -rollEdits`
+    : cluster.dfsadmin('-rollEdits');
 }
 
 /** A JournalNode that a standby cannot read now. */

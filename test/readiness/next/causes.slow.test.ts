@@ -172,6 +172,17 @@ test('an observer that the breadcrumb names must become a standby if it cannot b
   expect((await observe(cluster)).active).toBeDefined();
 });
 
+test.for(['nn1', 'nn2', 'nn3'])('the advised roll does not wait for a paused %s', async (id) => {
+  const cluster = await after([`pause ${id}`], {}, { nameNodes: 3 });
+  await cluster.pass(15_000);
+  await perform(cluster, ['restart jn3']);
+  const { command } = (await observe(cluster)).findings.find((each) => each.id === 'journal-out-of-sync');
+  expect(await cluster.halab(command)).toMatchObject({ exitCode: 0 });
+  // The command returns once a majority has the new segment.
+  await cluster.pass(2000);
+  expect(await cluster.check()).not.toContain('[journal-out-of-sync]');
+});
+
 const NO_JOURNAL = ['kill journalnode', 'kill nn1'];
 const JOURNAL_DOWN = 'jn1, jn2, jn3 are down';
 
