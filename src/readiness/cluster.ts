@@ -2,6 +2,7 @@
 import { controllerOf, mappedRoles, mappedServices, seenBy, serves, type ClusterMap } from '../base/cluster-map.js';
 import { kindOf } from '../base/fault-kinds/kinds.js';
 import type { FaultInForce } from '../base/fault.js';
+import { hostPortText } from '../base/host-port.js';
 import { shellWord } from '../base/shell-word.js';
 import { rolesOf, servicesOf, type ClusterState, type RoleState, type ServiceState } from '../observe/cluster-state.js';
 
@@ -74,6 +75,11 @@ export class Cluster {
   /** The arguments of `halab` that run dfsadmin on this nameservice. */
   dfsadmin(words: string): string {
     return `hdfs dfsadmin ${this.#isFederated ? `-fs ${shellWord(`hdfs://${this.map.nameservice}`)} ` : ''}${words}`;
+  }
+
+  /** The same for one NameNode. */
+  dfsadminAt({ address, port }: RoleState, words: string): string {
+    return `hdfs dfsadmin -fs hdfs://${hostPortText(address, port)} ${words}`;
   }
 
   haadmin(words: string): string {

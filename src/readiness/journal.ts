@@ -1,5 +1,4 @@
 /** Whether the JournalNodes accept the active's edits, and whether a standby can recover and read them. */
-import { hostPortText } from '../base/host-port.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
@@ -260,9 +259,9 @@ function syncProblem(cluster: Cluster, active: RoleState, node: RoleState): Prob
 }
 
 /** A client that is given the nameservice may try a frozen NameNode first, and waits for it without a timeout. */
-function rollCommand(cluster: Cluster, { address, port }: RoleState): string {
+function rollCommand(cluster: Cluster, active: RoleState): string {
   return cluster.ofKind('namenode').some(({ state }) => state === 'paused')
-    ? `hdfs dfsadmin -fs hdfs://${hostPortText(address, port)} -rollEdits`
+    ? cluster.dfsadminAt(active, '-rollEdits')
     : cluster.dfsadmin('-rollEdits');
 }
 

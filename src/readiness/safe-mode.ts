@@ -1,6 +1,5 @@
 /** Why a NameNode is in safe mode, and whether waiting ends it. */
 import { durationText } from '../base/duration.js';
-import { hostPortText } from '../base/host-port.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
@@ -59,7 +58,7 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
       // The reports should come first, but what holds them up is no cause of this safe mode.
       if (missing !== undefined) return lacksReports(`${evidence} ${missing}`, { transient: false, causes: undefined });
       // Without an address, the command would also end another NameNode's wait for its block reports.
-      const leave = `hdfs dfsadmin -fs hdfs://${hostPortText(nameNode.address, nameNode.port)} -safemode leave`;
+      const leave = cluster.dfsadminAt(nameNode, '-safemode leave');
       const step = cluster.isWatched
         ? advise('safe-mode')
         : act(`If the maintenance is over, end the safe mode of ${id}.`, leave);
