@@ -19,8 +19,13 @@ import { isPast } from './takeover.js';
 import { blockingTimer } from './waits.js';
 import { lacksJournal, stallOf } from './write-path.js';
 
+/** A share, with the time at which it last grew. */
+interface Charge extends Share {
+  readonly untilMs: number;
+}
+
 export interface Charges {
-  readonly shares: readonly Share[];
+  readonly shares: readonly Charge[];
   /** The time until which they have been made. */
   readonly chargedMs: number;
   /** The faults of the latest attempt. A ZKFC pauses after one that has failed. */
@@ -71,13 +76,13 @@ export function charged<T extends Outage & Charges>(outage: T, origins: Origins,
   const current = [...direct, ...without(traced(origins, startBlockersOf(account, faults)), direct)];
   const isRetrying = account.lock === undefined && account.timers.some(({ timer }) => timer === 'rejoin-election');
   const awaited = isRetrying ? [...current, ...without(outage.attempted, current)] : current;
-  const sharesOf = (culprits: readonly Culprit[], ms: number): readonly Share[] =>
-    ms > 0 ? culprits.map((each) => ({ ...each, phase, ms })) : [];
+  const sharesOf = (culprits: readonly Culprit[], ms: number): readonly Charge[] =>
+    ms > 0 ? culprits.map((each) => ({ ...each, phase, ms, untilMs: atMs })) : [];
   const late = overdueOf(step, outage).flatMap(([some, overdueMs]) =>
     sharesOf(without(traced(origins, some), current), overdueMs),
   );
   const all = [...sharesOf(awaited, ms), ...late, ...wastedShares(step)].reduce(withShare, outage.shares);
-  const shares = withoutCovered(withPhaseRevised(all, step), awaited, step);
+  const shares = withoutSafeMode(withoutCovered(withPhaseRevised(all, step), awaited, step), step);
   return {
     ...outage,
     shares: outage.takeovers.length === 0 ? withoutFencing(shares, blockers, step) : shares,
@@ -103,10 +108,10 @@ const isJournalLost = (account: Account, some: readonly Disturbance[]): boolean 
 
 /** If the old active has returned, the failover would still have had to fence it. That much delay cost nothing. */
 function withoutFencing(
-  shares: readonly Share[],
+  shares: readonly Charge[],
   blockers: readonly string[],
   { before, after, isLast }: Step,
-): readonly Share[] {
+): readonly Charge[] {
   const { running } = before;
   if (!isLast || before === after || after.last !== before.last || isPast(running, 'elect')) return shares;
   return shares.map((each) =>
@@ -114,25 +119,35 @@ function withoutFencing(
   );
 }
 
+/** The extension of safe mode runs beside a failover. If it outlasts the promotion, no delay since its start counts. */
+function withoutSafeMode(shares: readonly Charge[], { before, after }: Step): readonly Charge[] {
+  const extension = after.timers.find(({ role, timer }) => role === after.active && timer === 'safe-mode');
+  if (extension === undefined || after.last?.promotedMs === before.last?.promotedMs) return shares;
+  return shares.flatMap((each) => {
+    const ms = each.ms - Math.max(0, each.untilMs - extension.startedMs);
+    return ms > 0 ? { ...each, ms } : [];
+  });
+}
+
 /** If the release of the lock was only requested, and the request was lost, the wait since then was for its expiry. */
-function withPhaseRevised(shares: readonly Share[], { before, after }: Step): readonly Share[] {
+function withPhaseRevised(shares: readonly Charge[], { before, after }: Step): readonly Charge[] {
   const isRevised =
     before.unconfirmed !== undefined &&
     after.running !== undefined &&
     after.running.release !== before.running?.release;
   if (!isRevised) return shares;
-  const revised = shares.map((each): Share => (each.phase === 'elect' ? { ...each, phase: 'expire' } : each));
+  const revised = shares.map((each): Charge => (each.phase === 'elect' ? { ...each, phase: 'expire' } : each));
   return revised.reduce(withShare, []);
 }
 
-function withShare(shares: readonly Share[], added: Share): readonly Share[] {
+function withShare(shares: readonly Charge[], added: Charge): readonly Charge[] {
   const same = shares.find(({ text, phase }) => text === added.text && phase === added.phase);
   if (same === undefined) return [...shares, added];
   return shares.map((each) => (each === same ? { ...added, ms: same.ms + added.ms } : each));
 }
 
 /** A fault that ends a promotion also costs the time that the attempt had taken until then. */
-function wastedShares({ before, after }: Step): readonly Share[] {
+function wastedShares({ before, after }: Step): readonly Charge[] {
   const known = before.running?.failedPromotions;
   const failed = after.running?.failedPromotions.find((each) => known?.includes(each) === false);
   if (failed === undefined) return [];
@@ -147,7 +162,7 @@ function wastedShares({ before, after }: Step): readonly Share[] {
   const loss = before.disturbances.find((each) => !each.isEffect && candidates.some((id) => endsAttemptOf(id, each)));
   return loss === undefined
     ? []
-    : [{ text: loss.text, disturbanceIds: loss.disturbanceIds, phase, ms: loss.atMs - sinceMs }];
+    : [{ text: loss.text, disturbanceIds: loss.disturbanceIds, phase, ms: loss.atMs - sinceMs, untilMs: loss.atMs }];
 }
 
 /** The faults that have made a wait outlast its timeout, and by how much. */
@@ -174,7 +189,7 @@ function overdueOf(
  * Without an earlier delay, a failover that waited for a repair would have begun that wait sooner and ended no sooner.
  * That does not hold if the wait would have timed out, or if the failover would have been over before the fault began.
  */
-function withoutCovered(shares: readonly Share[], awaited: readonly Culprit[], step: Step): readonly Share[] {
+function withoutCovered(shares: readonly Charge[], awaited: readonly Culprit[], step: Step): readonly Charge[] {
   const { before, after, atMs } = step;
   if (before.disturbances === after.disturbances) return shares;
   const faults = awaited.flatMap((each) => partsOf(before, each));
@@ -186,7 +201,7 @@ function withoutCovered(shares: readonly Share[], awaited: readonly Culprit[], s
   const hasLimit = timeoutMs > 0 && !isFinal && before.running?.setback?.step !== 'fencing';
   const leftMs = hasLimit ? startedMs + timeoutMs - atMs : Infinity;
   const waitBeganMs = atMs - shares.reduce((ms, each) => (each.text === repaired.text ? each.ms : ms), 0);
-  const isCovered = (share: Share): boolean =>
+  const isCovered = (share: Charge): boolean =>
     awaited.every(({ text }) => text !== share.text) &&
     totalOf(share.text) <= leftMs &&
     repaired.atMs <= waitBeganMs - totalOf(share.text) + SLACK_MS &&

@@ -18,7 +18,7 @@ export interface Outages {
   readonly origins: Origins;
 }
 
-interface Open extends Outage, Charges {
+interface Open extends Omit<Outage, 'shares'>, Charges {
   /** So far, only slow calls have shown it. */
   readonly isSlow: boolean;
   /** The latest stall was a slow write. */
