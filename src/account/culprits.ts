@@ -81,6 +81,9 @@ export function ensembleCulprits(account: Account, sinceMs: number): Some {
   ];
 }
 
+const affectsAllLinks = (account: Account, fault: Disturbance, zkfc: Member): boolean =>
+  membersOf(account, 'zookeeper').every((server) => affectsLink(fault, zkfc, server));
+
 /** What delays a request of this ZKFC. Events do not show which server it is connected to. */
 function zooKeeperCulprits(account: Account, zkfc: Member, sinceMs: number): Some {
   const servers = membersOf(account, 'zookeeper');
@@ -92,8 +95,7 @@ function zooKeeperCulprits(account: Account, zkfc: Member, sinceMs: number): Som
     ensembleCulprits(account, sinceMs).every(({ atMs }) => atMs < connectedMs);
   return firstOf(
     () => reasonsSince(account, NOW, (some) => isCutOff(account, zkfc, some)),
-    () =>
-      inForce(account).filter((each) => servers.every((server) => affectsLink(each, zkfc, server)) && hasRecovered()),
+    () => inForce(account).filter((each) => affectsAllLinks(account, each, zkfc) && hasRecovered()),
     () => [
       ...ensembleCulprits(account, sinceMs),
       ...since(account, sinceMs).filter((each) => servers.every((server) => affectsPath(each, zkfc, [server]))),
@@ -139,9 +141,7 @@ function connectionCulprits(account: Account, pair: Pair, electedMs: number): So
   const servers = membersOf(account, 'zookeeper');
   if (isUnfit(account, pair, faults)) return blockedCallCulprits(account, pair, faults);
   return faults.filter((each) =>
-    wasConnected
-      ? servers.every((server) => affectsLink(each, pair.zkfc, server))
-      : affectsPath(each, pair.zkfc, servers),
+    wasConnected ? affectsAllLinks(account, each, pair.zkfc) : affectsPath(each, pair.zkfc, servers),
   );
 }
 

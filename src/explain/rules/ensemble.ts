@@ -30,6 +30,8 @@ export const MIN_OUTAGE_MS = 5000;
 const RECONNECT_MS = 10_000;
 /** ZooKeeper rounds a session's deadline up to its tick. */
 export const TICK_MS = 2000;
+/** The tick of a server that has granted this session timeout, which is at least two ticks. */
+export const tickFor = (timeoutMs: number): number => (timeoutMs > 0 ? Math.min(TICK_MS, timeoutMs / 2) : TICK_MS);
 
 const isTrouble = named('disconnected', 'zk-looking', 'zk-connect-timeout', 'zk-unreachable');
 const isService = named('connected', 'session-established', 'session-expiring', 'session-granted', 'zk-elected');

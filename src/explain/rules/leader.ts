@@ -2,7 +2,7 @@
 import { between, type Daemon, firstFrom, lastBefore, named, type Observation } from '../observation.js';
 import type { Scene } from '../scene.js';
 import { shortHost } from '../sources/names.js';
-import { isDeposed, isLeading, leaderAt, MIN_OUTAGE_MS, TICK_MS } from './ensemble.js';
+import { isDeposed, isLeading, leaderAt, MIN_OUTAGE_MS, tickFor } from './ensemble.js';
 import { type Condition, type Rule, some } from './rule.js';
 
 /** A new leader starts to track sessions within this time of its election. */
@@ -16,9 +16,7 @@ const WIN_MS = 1000;
 
 /** The election, or the start of a standalone server, that restarted the timeout of the lock's session. */
 export function restartOfTimeout(scene: Scene, expiryMs: number, timeoutMs: number): Observation | undefined {
-  // A session timeout is at least two ticks.
-  const tickMs = timeoutMs > 0 ? Math.min(TICK_MS, timeoutMs / 2) : TICK_MS;
-  const near = between(scene.all, expiryMs - timeoutMs - tickMs - SYNC_MS, expiryMs);
+  const near = between(scene.all, expiryMs - timeoutMs - tickFor(timeoutMs) - SYNC_MS, expiryMs);
   const restart =
     near.findLast(isLeading) ??
     near.find((seen) => named('zk-elected', 'zk-standalone')(seen) && seen.at <= expiryMs - timeoutMs);

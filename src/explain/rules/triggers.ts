@@ -87,6 +87,16 @@ const comesFirst =
   (scene) =>
     condition(scene)?.includes(scene.symptom) ? condition(scene) : undefined;
 
+const possibleCut = (observed: string, when: readonly Condition[]): Rule<Diagnosis> => ({
+  name: 'cannot-tell',
+  when,
+  unless: [waitHasOtherCause],
+  also: [atOnset('quorum-timeout')],
+  candidates: ['journal-timeout', 'host-lost'],
+  missing: ['journalnode', 'system'],
+  summary: `${observed}, and ZooKeeper was out of reach too. Its host may have been cut off.`,
+});
+
 export const TRIGGERS: readonly Rule<Diagnosis>[] = [
   {
     name: 'manual-failover',
@@ -132,28 +142,15 @@ export const TRIGGERS: readonly Rule<Diagnosis>[] = [
     missing: ['system'],
     summary: 'The host of {from} kept running, but was cut off from the other hosts.',
   },
-  {
-    name: 'cannot-tell',
-    when: [heardNoOtherHost, either(disconnectedAsWaitBegan, stayedOutOfReach)],
-    unless: [waitHasOtherCause],
-    also: [atOnset('quorum-timeout')],
-    candidates: ['journal-timeout', 'host-lost'],
-    missing: ['journalnode', 'system'],
-    summary:
-      'No JournalNode on another host answered {from}, and ZooKeeper was out of reach too. ' +
-      'Its host may have been cut off.',
-  },
-  {
-    name: 'cannot-tell',
-    when: [mayHaveBeenCutOff, disconnectedAsWaitBegan, journalNodeWas(atOnset, 'silent')],
-    unless: [waitHasOtherCause],
-    also: [atOnset('quorum-timeout')],
-    candidates: ['journal-timeout', 'host-lost'],
-    missing: ['journalnode', 'system'],
-    summary:
-      'The other hosts refused {from} or did not answer, and ZooKeeper was out of reach too. ' +
-      'Its host may have been cut off.',
-  },
+  possibleCut('No JournalNode on another host answered {from}', [
+    heardNoOtherHost,
+    either(disconnectedAsWaitBegan, stayedOutOfReach),
+  ]),
+  possibleCut('The other hosts refused {from} or did not answer', [
+    mayHaveBeenCutOff,
+    disconnectedAsWaitBegan,
+    journalNodeWas(atOnset, 'silent'),
+  ]),
   {
     name: 'cannot-tell',
     when: [heardNoOtherHost, hasLocalZooKeeper, atOnset('quorum-timeout')],

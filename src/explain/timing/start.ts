@@ -1,6 +1,7 @@
 /** When the fault occurred. Few faults are logged as they happen, so most are dated from a timer that they started. */
 import { beganAt, byTime, firstFrom, isTimed, lastBefore, lengthMs, named, type Observation } from '../observation.js';
 import { oldDaemon, restartedSilently, sessionDropped } from '../rules/conditions.js';
+import { TICK_MS, tickFor } from '../rules/ensemble.js';
 import { leaderLost, restartOfTimeout } from '../rules/leader.js';
 import type { Scene } from '../scene.js';
 
@@ -10,9 +11,8 @@ export interface Start {
   readonly note?: string;
 }
 
-/** Apache's defaults for the health check interval and ZooKeeper's tick, which the logs rarely show. */
+/** Apache's default for the health check interval, which the logs rarely show. */
 const CHECK_INTERVAL_MS = 1000;
-const TICK_MS = 2000;
 const FIRST_SYMPTOM = 'Times count from the first logged symptom. The fault itself occurred earlier.';
 const FIRST_EDIT = 'Times count from the first edit that had to wait. The fault itself occurred earlier.';
 const LEADER_FAILED =
@@ -135,7 +135,7 @@ function startOfSilence(scene: Scene, silence: Observation | undefined, timeoutM
   // The last heartbeat is up to a third of the timeout before the fault, and the expiry up to a tick late.
   // A follower that is lost too can also have withheld the heartbeats of half a tick from its leader.
   const own = silence ?? lastingSilence(scene, expiryMs, timeoutMs);
-  const tickMs = own === undefined ? Math.min(TICK_MS, timeoutMs / 2) : 0;
+  const tickMs = own === undefined ? tickFor(timeoutMs) : 0;
   const heartbeat = own === undefined ? expiryMs - timeoutMs - tickMs / 2 : beganAt(own);
   return {
     at: Math.round(heartbeat + timeoutMs / 6),

@@ -59,6 +59,23 @@ test.for([14_000, 30_000, 50_000])(
   },
 );
 
+test.for([
+  ['pause', 'zookeeper-majority', 60_000],
+  ['kill', 'zookeeper-majority', 60_000],
+  ['kill', 'zookeeper-majority', 90_000],
+])(
+  'a delay costs nothing while the winner is in safe mode anyway: %s %s until %i ms',
+  async ([verb, target, repairMs]) => {
+    const faults = [
+      { verb: 'pause', targets: ['active-zkfc'], atMs: 3779 },
+      { verb, targets: [target], atMs: 3802 },
+      { verb: 'kill', targets: ['journal-majority'], atMs: 7449 },
+    ];
+    const trial = await trialOf(100_906, { shape: DEFAULT_SHAPE, repairMs, faults });
+    expect(await complaintsAbout(trial, trial.listed)).toEqual([]);
+  },
+);
+
 /**
  * An isolated leader, an outage between two writes, one in which the old active acknowledged a write, a ZKFC that
  * joins again while its old session has the lock, and two outages between two writes.
