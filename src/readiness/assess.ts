@@ -2,7 +2,7 @@
 import { mappedServices, type ClusterMap } from '../base/cluster-map.js';
 import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-state.js';
 import { activeConcerns, noActive, twoActives } from './active.js';
-import { distinctCauses } from './causes.js';
+import { causeKey, distinctCauses, meets } from './causes.js';
 import { Cluster } from './cluster.js';
 import { CONDITIONS, observedCondition } from './conditions.js';
 import { writePathConcerns } from './data-nodes.js';
@@ -130,14 +130,21 @@ export function assessReadiness(map: ClusterMap, state: ClusterState, nameservic
   return { verdict: verdictOf(findings, unverified), findings, unverified, ...(next && { next }), successors };
 }
 
-/** Two standbys can have the same concern. It remains until the causes of both are repaired. */
+/**
+ * Two standbys can have the same concern. If nothing else has failed, one that recovers is enough, so a cause that only
+ * the other has is left out. Otherwise the concern remains until the causes of both are repaired.
+ */
 function merged(concerns: readonly Concern[]): readonly Concern[] {
   const groups = Map.groupBy(concerns, (each) => `${each.level} ${each.summary} ${isOfStorage(each)}`);
   return [...groups.values()].map((same) =>
-    same.reduce((earlier, each) => ({
-      ...each,
-      rootCauses: distinctCauses([...(each.rootCauses ?? []), ...(earlier.rootCauses ?? [])]),
-    })),
+    same.reduce((earlier, each) => {
+      const [own = [], others = []] = [each.rootCauses, earlier.rootCauses];
+      const common = own.filter((cause) => others.map(causeKey).includes(causeKey(cause)));
+      const isEnough = concerns.every((it) =>
+        same.includes(it) ? it.level === 'failed' && it.need && meets(common, it.need) : it.level !== 'failed',
+      );
+      return { ...each, rootCauses: isEnough ? common : distinctCauses([...own, ...others]) };
+    }),
   );
 }
 

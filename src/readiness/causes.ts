@@ -57,6 +57,11 @@ export interface Need {
   readonly count: number;
 }
 
+export function meets(repaired: readonly RootCause[], { members, count }: Need): boolean {
+  const keys = repaired.map(causeKey);
+  return members.filter((causes) => causes.every((cause) => keys.includes(causeKey(cause)))).length >= count;
+}
+
 export const subsetsOf = <T>(items: readonly T[]): readonly (readonly T[])[] =>
   items.reduce<readonly (readonly T[])[]>((all, item) => all.flatMap((some) => [[...some, item], some]), [[]]);
 

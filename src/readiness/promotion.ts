@@ -101,7 +101,7 @@ export function promotionOf(
     const distance = !answers ? 1 : haState === 'OBSERVER' ? 2 : 0;
     const lasting = [...shared, ...own].filter(isLasting);
     // One command starts all roles of a host.
-    const steps = new Set(decisiveCauses(needsOf(lasting)).map((cause) => causeKey(wholeCause(cluster, cause))));
+    const steps = new Set(rootCausesOf(cluster, lasting).map((cause) => causeKey(wholeCause(cluster, cause))));
     const repairs = steps.size + otherCausesOf(lasting).length;
     const isOpen = own.some(({ remedy }) => remedy.needsDecision);
     // An absent NameNode that is held in safe mode would accept no writes, even if it may be promoted.

@@ -90,7 +90,7 @@ async function survivesWrite(cluster, active) {
 
 /** Roles that abort or are fenced are started in every experiment, unless they are named as causes themselves. */
 function experiment(
-  { seed, finding, named, isFenceHidden, epoch, exited, pastGap },
+  { seed, finding, named, isFenceHidden, epoch, exited, pastGap, given = [] },
   repaired,
   { limitMs, mustLast, isRace },
 ) {
@@ -100,7 +100,7 @@ function experiment(
     const hasFailed = roles.some(({ kind, id, exit }) => kind === 'namenode' && exit && !exited.includes(id));
     if (finding.id === 'no-active' && writerEpochOf(roles) > epoch && !hasFailed) return undefined;
     if (roles.some(({ id, exit }) => exit?.condition === 'edits-gap' && pastGap.includes(id))) return undefined;
-    await repair(cluster, repaired);
+    await repair(cluster, [...given, ...repaired]);
     const running = roles.filter(({ state }) => state === 'running').map(({ id }) => id);
     const meanwhile = async ({ roles }) => {
       const aborted = roles
@@ -148,6 +148,7 @@ async function judgeCauses(claim) {
     return results.get(key);
   };
   const last = await after(named);
+  if (last && claim.inDoubt.length > 0) return judgeCauses({ ...claim, given: claim.inDoubt, inDoubt: [] });
   if (last) return [`after the repair of its causes: ${last}`];
   // A finding that is its own cause, such as a JournalNode out of sync, blames nothing else.
   if (named.length === 1 && named[0].type === 'command' && named[0].summary === claim.finding.summary) return [];
@@ -191,6 +192,15 @@ const hidesFence = ({ active, isElectionRead, roles, findings }) =>
   !findings.some(({ id, severity }) => id === 'fencing' && severity === 'not-ready') &&
   (!isElectionRead || roles.some(({ kind, answers }) => kind === 'zkfc' && !answers));
 
+/** If halab reports that it does not know whether a quorum works, its causes assume that the latency is bearable. */
+function latenciesInDoubt({ arena }, { unverified }, named) {
+  if (!unverified.some(({ id, decisive }) => decisive && /^(zookeeper|journal)-quorum$/.test(id))) return [];
+  return arena
+    .faults()
+    .filter(({ id, fault }) => fault.delayMs !== undefined && named.every(({ target }) => target !== id))
+    .map(({ id }) => ({ type: 'fault', target: id }));
+}
+
 /** `judged` lists the rules that applied to this case. */
 export function causeTrial(seed) {
   return inCopy(seed, async (cluster, now) => {
@@ -217,6 +227,7 @@ export function causeTrial(seed) {
             finding,
             named,
             isFenceHidden: hidesFence(now),
+            inDoubt: latenciesInDoubt(cluster, now, named),
             epoch: writerEpochOf(now.roles),
             // These have read the lost edits from the JournalNodes' memory. A copy with an earlier promotion differs.
             pastGap: now.roles
