@@ -100,8 +100,9 @@ function unreportedBlockConcerns(cluster: Cluster): readonly Concern[] {
   if (active === undefined || cannotStoreNow(cluster, active)) return [];
   const cut = cluster
     .ofKind('datanode')
-    .map((node) => (node.answers ? linkProblem(cluster, node, active, { isNew: true }) : undefined))
-    .filter((link) => link?.level === 'failed');
+    .filter(({ answers }) => answers)
+    .map((node) => worstOf(linkProblem(cluster, node, active, { isNew: true }), linkProblem(cluster, node, active)))
+    .filter((link) => !isUsable(link));
   return riskOf('datanodes-unregistered', cut, { names: { namenode: active.id } });
 }
 

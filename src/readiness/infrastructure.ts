@@ -24,7 +24,7 @@ import {
   type Problem,
 } from './problem.js';
 import { quorumProblem } from './quorum.js';
-import { decision } from './storage-steps.js';
+import { lacksEdits, restoreEdits } from './storage-steps.js';
 import { storageProblemOf } from './storage.js';
 
 export const CLIENTS: Peer = { id: 'clients' };
@@ -51,15 +51,11 @@ function byFaults(
   return problemOf(role, level, phrase, sentences(evidence), healingOf(causes, transient));
 }
 
-export const lacksEdits = ({ exit, stored }: RoleState): boolean =>
-  (exit?.condition === 'edits-gap' && !stored?.hasAllEdits) || stored?.missingTxid !== undefined;
-
 function restartOf(cluster: Cluster, role: RoleState): Repair {
   const { id, host, state } = role;
   const storage = storageProblemOf(cluster, role);
   // The repair of its host or of its links would start it too, and fail.
-  if (storage === undefined && lacksEdits(role))
-    return { ...decision(`${id} cannot start until the missing edits are restored`), condition: 'edits-gap' };
+  if (storage === undefined && lacksEdits(role)) return { ...restoreEdits(role), condition: 'edits-gap' };
   const lost = state === 'dead' || role.powerless ? lostHost(cluster, host) : undefined;
   if (lost !== undefined) return repair(lost);
   const down = processCause('down', id);

@@ -6,9 +6,10 @@ import { votingOf } from '../observe/voting.js';
 import { causeKey, distinctCauses, healingOf, processCause, repairOf, type Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { causeBehind, wholeHostOf } from './hosts.js';
-import { lacksEdits, linkProblem, processProblem, startObstacle } from './infrastructure.js';
+import { linkProblem, processProblem, startObstacle } from './infrastructure.js';
 import { idsOf, isUsable, type Concern } from './problem.js';
 import type { ReadinessFinding, Remedy, RootCause } from './readiness.js';
+import { lacksEdits } from './storage-steps.js';
 import { storageProblemOf } from './storage.js';
 
 /** One fault has one cause and one step, which covers the whole host and the roles that the fault has made abort. */

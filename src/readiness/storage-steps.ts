@@ -11,6 +11,12 @@ const wordsOf = (roles: readonly RoleState[]): string => roles.map(({ id }) => i
 
 export const onHost = ({ host }: RoleState, command: string): string => `shell ${shellWord(host)} -- ${command}`;
 
+export const lacksEdits = ({ exit, stored }: RoleState): boolean =>
+  (exit?.condition === 'edits-gap' && !stored?.hasAllEdits) || stored?.missingTxid !== undefined;
+
+export const restoreEdits = ({ id }: RoleState): Repair =>
+  decision(`${id} cannot start until the missing edits are restored`);
+
 interface Needs {
   /** It continues "so that ...". */
   readonly purpose: string;
@@ -68,6 +74,7 @@ export function bootstrapStep(
   const corrupt = cluster.ofKind('namenode').filter((it) => it !== standby && it.stored?.hasCorruptImage);
   if (corrupt.includes(source))
     return decision(`no NameNode has a valid image, so do not restart ${source.id} before it has saved one`);
+  if (isDown(source) && lacksEdits(source)) return restoreEdits(source);
   const copy = act(
     `Copy the namespace of ${source.id} to ${standby.id}.`,
     onHost(standby, `hdfs namenode -bootstrapStandby ${mode(isFormatted(standby))}`),

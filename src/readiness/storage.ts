@@ -11,7 +11,16 @@ import type { Cluster } from './cluster.js';
 import { knownCondition, type ObservableRef } from './conditions.js';
 import { act, concernOf, idsOf, problemOf, problemsText, type Concern, type Problem } from './problem.js';
 import { majorityOf } from './quorum.js';
-import { bootstrapStep, copyJournalStep, decision, formatStep, onHost, prepared, wipeStep } from './storage-steps.js';
+import {
+  bootstrapStep,
+  copyJournalStep,
+  decision,
+  formatStep,
+  lacksEdits,
+  onHost,
+  prepared,
+  wipeStep,
+} from './storage-steps.js';
 
 /** A Defect is one root cause, with a problem for each role that it keeps out. */
 interface Defect {
@@ -93,7 +102,11 @@ function namespaceDefects(cluster: Cluster): readonly Defect[] {
   const sources = nameNodes.filter((it) => current && namespaceOf(it) === current && !it.stored?.isDamaged);
   const intact = sources.filter(({ stored }) => !stored?.hasCorruptImage);
   const choice = intact.length > 0 ? intact : sources;
-  const source = choice.find((it) => it === cluster.active) ?? choice.find((it) => !isDown(it)) ?? choice[0];
+  const source =
+    choice.find((it) => it === cluster.active) ??
+    choice.find((it) => !isDown(it)) ??
+    choice.find((it) => !lacksEdits(it)) ??
+    choice[0];
   if (current === undefined || source === undefined) return withoutNamespace(cluster, first, current);
   const describe = lacking(`${source.id} and the JournalNodes`, current);
   const unlessInUse = (role: RoleState, step: Repair): Repair => {

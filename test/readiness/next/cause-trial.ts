@@ -212,7 +212,10 @@ export function causeTrial(seed) {
       result.judged.push(rule);
       result.errors.push(...errors);
     };
-    if (finding !== undefined && !finding.transient && !finding.needsDecision) {
+    // No experiment can repair a cause that needs a decision.
+    const isOpen = (each) =>
+      each.needsDecision && (each === finding || (finding.id === 'no-active' && each.blocksPromotion));
+    if (finding !== undefined && !finding.transient && !findings.some(isOpen)) {
       const named = causesIn(group.summary, finding, now);
       const omitted = named.filter(
         ({ type, target }) => /down|paused|host/.test(type) && !group.summary.includes(target),

@@ -2,6 +2,7 @@
 import { fateOf, hasContent, hasJournalGap, hasOnlyCorruptImages, isInTwoNamespaces, isServable } from './disks.js';
 import { followNext } from './follow.js';
 import { breakCluster } from './mistakes.js';
+import { observe } from './repairs.js';
 
 /** A client needs a timeout to get past a DataNode that is frozen. */
 const WRITE_LIMIT_MS = 600_000;
@@ -28,8 +29,12 @@ async function judged(cluster, done) {
     return ending(recoverable.every((file) => hasContent(arena, file)) ? 'person' : 'the steps destroyed data');
   }
   if (followed.outcome !== 'ready') return followed;
+  // As in Hadoop, an observer answers an ordinary client from the edits that it has read so far.
+  const { roles } = await observe(cluster);
+  const { address, port } = roles.find(({ haState }) => haState === 'ACTIVE');
+  const root = roles.some(({ haState }) => haState === 'OBSERVER') ? `hdfs://${address}:${port}` : '';
   for (const file of recoverable) {
-    const { stdout, stderr } = await apache(`hdfs dfs -cat /${file.name}`);
+    const { stdout, stderr } = await apache(`hdfs dfs -cat ${root}/${file.name}`);
     if (stdout !== file.content) return ending('ready without its data', stderr);
   }
   return ending((await put(WRITE_LIMIT_MS)) ? 'ready' : 'ready, but a write fails');
