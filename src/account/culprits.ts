@@ -182,20 +182,20 @@ function safeModeCulprits(account: Account, nameNode: Member): Some {
   const isCounting = account.timers.some(({ role, timer }) => role === nameNode.id && timer === 'safe-mode');
   const isMissing: Test = (some) => membersOf(account, 'datanode').some((node) => !reaches(some, nameNode, node));
   const restart = account.disturbances.filter(({ kind, role }) => kind === 'down' && role === nameNode.id).slice(-1);
+  // A JournalNode's disk is the same for every NameNode, so it did not decide which one took over.
+  const isOwn = (each: Disturbance): boolean =>
+    each.kind !== 'fault' || membersOf(account, 'journalnode').every((node) => canWrite([each], node));
   // Had it been running, it would have aborted for want of a journal, unless that was back before the lock was free.
   const neededMs = Math.max((restart[0]?.endedMs ?? NOW) - SAME_REPAIR_MS, election?.beganMs ?? -Infinity);
   const journal = reasonsSince(account, neededMs, (some) =>
     lacksJournal(
       account,
       nameNode,
-      some.filter(({ kind }) => kind === 'down'),
+      some.filter((each) => each.kind === 'down' || !isOwn(each)),
     ),
   );
   const isDoomed = outlastsAbort(account, journal, election?.beganMs);
   const others = isDoomed ? [] : pairsOf(account).filter((pair) => pair.nameNode !== nameNode);
-  // A JournalNode's disk is the same for every NameNode, so it did not decide which one took over.
-  const isOwn = (each: Disturbance): boolean =>
-    each.kind !== 'fault' || membersOf(account, 'journalnode').every((node) => canWrite([each], node));
   // The journal plays no part in an election, so a fault of it that ended earlier matters only to a writer.
   const mayMatter = (pair: Pair, each: Disturbance): boolean =>
     (each.endedMs ?? NOW) >= (election?.beganMs ?? beganMs) ||

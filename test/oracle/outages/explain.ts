@@ -41,9 +41,11 @@ export async function recordRun(seed, options) {
   );
   const injectedMs = run.injected.map(({ atMs }) => atMs);
   const follows = (atMs, timesMs, withinMs) => timesMs.some((ms) => ms <= atMs && atMs < ms + withinMs);
+  const latenciesMs = run.drawn.faults.map(({ fault }) => (fault?.to?.includes('zookeeper') && fault.delayMs) || 0);
+  const transitMs = TRANSIT_MS + Math.max(...latenciesMs);
   const delayedMs = closings
     .map(timeOf)
-    .filter((atMs) => follows(atMs, repairsMs, RETRANSMISSION_MS) || follows(atMs, injectedMs, TRANSIT_MS));
+    .filter((atMs) => follows(atMs, repairsMs, RETRANSMISSION_MS) || follows(atMs, injectedMs, transitMs));
   const faultsMs = [...injectedMs, ...delayedMs, ...unloggedResumptionsOf(run, textOf)];
   return { seed, logs, takeovers: takeoversOf(run), faultsMs, vainReturnsMs: vainReturnsOf(run) };
 }

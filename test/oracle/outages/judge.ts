@@ -76,11 +76,18 @@ async function isRedundant(run, fault, gap, runWithout) {
   return false;
 }
 
-/** A fault whose repair would have ended the outage was awaited, even if another would have taken its place. */
-const earlyRepairOf = ({ startMs }, { index, atMs }, { fromMs, toMs }) => ({
-  index,
-  untilMs: Math.round((Math.max(fromMs, atMs) + toMs) / 2 - startMs),
-});
+/**
+ * A fault whose repair would have ended the outage was awaited, even if another would have taken its place. It is
+ * repaired in the middle of the outage, and together with each fault that ends before it.
+ */
+async function wasAwaited({ startMs, drawn }, { index, atMs }, gap, runWithout, isShorter) {
+  const [fromMs, toMs] = [Math.max(gap.fromMs, atMs) - startMs, gap.toMs - startMs];
+  const lastMs = Math.min(toMs, drawn.faults[index].untilMs ?? Infinity);
+  const ends = drawn.faults.map(({ untilMs }) => untilMs).filter((ms) => fromMs < ms && ms < lastMs);
+  for (const untilMs of [Math.round((fromMs + toMs) / 2), ...ends])
+    if (isShorter(downMsIn(await runWithout([], 0, { index, untilMs }), gap))) return true;
+  return false;
+}
 
 /**
  * A fault that has moved the active role before this outage has also decided which NameNode meets the other faults. So
@@ -173,7 +180,7 @@ export async function* complaintsAboutFaults(run, listed, runWithout, onChance =
       if (!isWrong(withoutMs) || (!isNamed && isListedEarlier(run, fault, gap, listed))) continue;
       if (isNamed && (await isRedundant(run, fault, gap, runWithout))) continue;
       if (await isRightAfterMove(run, fault, gap, runWithout, isNamed)) continue;
-      if (isNamed && isShorter(downMsIn(await runWithout([], 0, earlyRepairOf(run, fault, gap)), gap))) continue;
+      if (isNamed && (await wasAwaited(run, fault, gap, runWithout, isShorter))) continue;
       if (!isNamed && (await hasOnlyHastenedElection(run, fault, gap, runWithout, isShorter))) continue;
       const wrong = isNamed ? 'is named, and changes nothing' : `cost ${Math.round(lengthMs - withoutMs)} ms, unnamed`;
       const complaint = `${textOf(run, gap)}: "${fault.names[0]}" ${wrong}`;
