@@ -48,7 +48,7 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
   const contents = unverified('edits-gap', 'unchecked', 'whether the stored edits can be read and applied');
   const doubt = silenceText(cluster, { voters: nodes });
   const silence = doubt === undefined ? [] : concernOf('journal-quorum', own, { doubt, deciding: limit });
-  if (active === undefined) return [...silence, contents];
+  if (active === undefined) return [...silence, ...erasedEndConcerns(nodes), contents];
   const erased = erasedEditConcerns(active, nodes);
   if (erased.length > 0) return [...silence, ...erased];
   const reached = problemsFor(cluster, active);
@@ -92,15 +92,28 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
   ];
 }
 
-/** A NameNode can be promoted although the newest segment was deleted everywhere. It aborts at its first edit. */
+const FIND_EDITS = decision('find the missing edits on another NameNode or in a backup, or give them up');
+
+/** If the newest segment was deleted everywhere, each promotion aborts in the recovery of the one before it. */
+function erasedEndConcerns(nodes: readonly RoleState[]): readonly Concern[] {
+  const [last] = nodes.flatMap(({ stored }) => stored?.lastTxid ?? []);
+  const ahead = last === undefined ? [] : aheadOf(nodes, [{ txid: last }]);
+  if (ahead.length < majorityOf(nodes)) return [];
+  const evidence = `The stored edits end at transaction ${last}, but ${idsOf(ahead)} know of later ones.`;
+  const problems = ahead.map((node) =>
+    problemOf(node, 'failed', '{} {has|have} lost the newest edits', evidence, FIND_EDITS),
+  );
+  return concernOf('edits-gap', problems, { condition: 'journal-quorum-lost/erased-edits', blocksWrites: true });
+}
+
+/** A NameNode can be promoted although the only segment was deleted everywhere. It aborts at its first edit. */
 function erasedEditConcerns(active: RoleState, nodes: readonly RoleState[]): readonly Concern[] {
   // A JournalNode goes on reporting the last txid of a deleted segment until it gets a new one.
   const lagging = nodes.filter(({ unwrittenTxns }) => unwrittenTxns !== undefined);
   const ahead = aheadOf(lagging, [...lagging, active]);
   if (active.txid === undefined || ahead.length < majorityOf(nodes)) return [];
   const evidence = `${active.id} ends at transaction ${active.txid}, but ${idsOf(ahead)} know of a later commit.`;
-  const remedy = decision('find the missing edits on another NameNode or in a backup, or give them up');
-  const problem = problemOf(active, 'degraded', '{} {lacks|lack} committed edits', evidence, remedy);
+  const problem = problemOf(active, 'degraded', '{} {lacks|lack} committed edits', evidence, FIND_EDITS);
   const condition = 'journal-quorum-lost/erased-edits';
   return [
     ...concernOf('active-rejects-writes', [problem], { condition, names: { namenode: active.id }, blocksWrites: true }),

@@ -143,8 +143,10 @@ const committedAt = ({ txid = '0', unwrittenTxns = '0' }: RoleState): bigint => 
  * The JournalNodes that know of a committed edit that none of `holders` has. They refuse every writer with a lower
  * committed txid. Unless edits were erased, they are a minority.
  */
-export const aheadOf = (nodes: readonly RoleState[], holders: readonly RoleState[]): readonly RoleState[] =>
-  nodes.filter((node) => holders.every(({ txid = '0' }) => BigInt(txid) < committedAt(node)));
+export const aheadOf = (
+  nodes: readonly RoleState[],
+  holders: readonly Pick<RoleState, 'txid'>[],
+): readonly RoleState[] => nodes.filter((node) => holders.every(({ txid = '0' }) => BigInt(txid) < committedAt(node)));
 
 /** A NameNode that runs during a format tells the JournalNodes the committed txid of the erased journal. */
 function committedTxidDefects(cluster: Cluster, source: RoleState): readonly Defect[] {
@@ -193,7 +195,9 @@ function dataNodeDefects(cluster: Cluster, { id, stored: { clusterId } = {} }: R
   const own = nodes.filter((node) => !foreign.includes(node));
   const twins = own.filter((a) => a.stored?.uuid && own.some((b) => b !== a && b.stored?.uuid === a.stored?.uuid));
   // One at a time, because the twin may have the only other replica.
-  const spare = twins.findLast(({ stored }) => stored?.hasOnlyCopy === false);
+  const spares = twins.filter(({ stored }) => stored?.hasOnlyCopy === false);
+  // The one that runs goes on serving the blocks.
+  const spare = spares.findLast(isDown) ?? spares.at(-1);
   // An empty DataNode takes the clusterID of the first NameNode that answers.
   const others = cluster.ofKind('namenode').filter(({ stored }) => (stored?.clusterId ?? clusterId) !== clusterId);
   const wipe = (reason: string): Repair =>

@@ -15,6 +15,9 @@ export function addGaps(stored: Map<string, StoredData>, storages: readonly Role
     );
     const names = namesOf(storage);
     const listings = journals.map(namesOf);
+    const last = storage.role.exit && segmentsIn(listings.flat()).at(-1);
+    if (last?.kind === 'finalized')
+      for (const { role } of journals) stored.set(role.id, { ...stored.get(role.id), lastTxid: String(last.lastTxid) });
     const missingTxid = firstMissingTxid(names, listings.flat()) ?? firstCorruptedTxid(names, journals);
     if (missingTxid !== undefined) {
       stored.set(storage.role.id, { ...own, missingTxid });

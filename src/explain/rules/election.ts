@@ -12,7 +12,7 @@ import {
 import type { Scene } from '../scene.js';
 import { REACTION_MS } from '../standings.js';
 import { sessionTimeoutOf } from '../timing/expiries.js';
-import { isStart, isStop, standbyDaemons } from './conditions.js';
+import { isStart, isStop, oldDaemon, standbyDaemons } from './conditions.js';
 import { quorumOutages, sessionAt, TICK_MS } from './ensemble.js';
 import { forcedPromotion } from './interventions.js';
 import { type Condition, some } from './rule.js';
@@ -153,6 +153,13 @@ function freezeIn(records: readonly Observation[], scene: Scene): Absent['record
   return wasLate || lost.at - release.at > REACTION_MS ? [wasLate, lost, expired] : undefined;
 }
 
+/** A slow promotion can outlast its ZKFC's lock. A ZKFC that returned before its end has kept no failover waiting. */
+function returnedBeforeTerm(zkfc: Daemon, won: Observation, scene: Scene): boolean {
+  const term = lastBefore(oldDaemon(scene, 'namenode')?.observations ?? [], won.at, named('writing'));
+  const back = lastBefore(zkfc.observations, won.at + 1, isReturn);
+  return term !== undefined && back !== undefined && back.at < term.at;
+}
+
 const known = new WeakMap<Scene, readonly Absent[]>();
 
 /** The winner was the first to return. Without a winner, every standby must have been away. */
@@ -161,7 +168,7 @@ function absencesIn(scene: Scene): readonly Absent[] {
   const won = firstWin(scene);
   const winner = zkfcs.find(({ member }) => member === won?.daemon.member);
   if (!scene.hadActive) return [];
-  if (winner !== undefined) return absencesOf(winner, scene);
+  if (won && winner) return returnedBeforeTerm(winner, won, scene) ? [] : absencesOf(winner, scene);
   if (won !== undefined && won.daemon.member !== scene.from) return [];
   const each = zkfcs.map((zkfc) => absencesOf(zkfc, scene));
   const isComplete = zkfcs.length >= standbyDaemons(scene, 'namenode').length;

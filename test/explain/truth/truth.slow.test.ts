@@ -80,6 +80,7 @@ test.each([
   ['the election of a ZKFC that has just rejoined proves no clock offset', 67_603, 'intact'],
   ['a ZKFC that gave up a slow promotion has not lost the lock with its session', 679_793, 'intact'],
   ['a refusal just before a cut does not show that the other hosts could be reached', 505_377, 'intact'],
+  ['a standby that won the lock before the old active was promoted has delayed nothing', 312_355, 'intact'],
 ])('%s', async (_, seed, damage) => {
   const result = await evaluate(await recordSimulated(seed), damage);
   expect(result).toMatchObject({ isFalseAllClear: false, wrongCauses: [], inventedOffsets: 0 });

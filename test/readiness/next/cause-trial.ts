@@ -57,6 +57,8 @@ const lacks =
   ({ findings, active }) =>
     finding.id === 'no-active' ? active !== undefined : !findings.some((each) => isSame(each, finding));
 
+const leaveSafeMode = ({ address, port }) => `hdfs dfsadmin -fs hdfs://${address}:${port} -safemode leave`;
+
 /** Besides the root causes, a headline can name a setting or a state that a command ends. */
 function causesIn(headline, finding, { findings, roles }) {
   // The printed step may only prepare for this command.
@@ -64,7 +66,7 @@ function causesIn(headline, finding, { findings, roles }) {
     const isOfSafeMode = ['standby-safe-mode', 'standby-unhealthy'].includes(each.id);
     const role = roles.find(({ id, safeModeReason }) => each.roles.includes(id) && safeModeReason === 'manual');
     if (!isOfSafeMode || role === undefined) return each.command;
-    return `hdfs dfsadmin -fs hdfs://${role.address}:${role.port} -safemode leave`;
+    return leaveSafeMode(role);
   };
   const states = findings.filter(
     (each) =>
@@ -102,7 +104,11 @@ function experiment(
     if (roles.some(({ id, exit }) => exit?.condition === 'edits-gap' && pastGap.includes(id))) return undefined;
     await repair(cluster, [...given, ...repaired]);
     const running = roles.filter(({ state }) => state === 'running').map(({ id }) => id);
+    const paused = roles.filter(({ state }) => state === 'paused').map(({ id }) => id);
     const meanwhile = async ({ roles }) => {
+      // Nothing shows that a request to enter safe mode awaits a paused NameNode.
+      for (const role of roles)
+        if (role.safeModeReason === 'manual' && paused.includes(role.id)) await cluster.halab(leaveSafeMode(role));
       const aborted = roles
         .filter(({ id, state, exit }) => exit || (state === 'dead' && running.includes(id)))
         .filter(({ id, host }) => !left.includes(id) && !left.includes(host));
@@ -121,8 +127,12 @@ function experiment(
     // quorum does not depend on that, and its return can start a failover.
     const isSameTerm = (now) =>
       finding.id === 'zookeeper-quorum' || (now.active === active && (now.hasActiveLock || !hasActiveLock));
+    // Fencing is assessed only while the ZKFC runs.
+    const isHidden = (now) =>
+      finding.id === 'fencing' && left.length > 0 && now.roles.some(({ kind, exit }) => kind === 'zkfc' && exit);
     const isGone = async (now) =>
       lacks(finding)(now) &&
+      !isHidden(now) &&
       (finding.id === 'no-active'
         ? writerEpochOf(now.roles) > epoch || (isElected(now) && (await survivesWrite(cluster, now.active)))
         : left.length === 0 || isSameTerm(now));

@@ -19,6 +19,9 @@ function disksOf(arena, kind) {
       const checksumsOf = (block) => found.find(({ path }) => path.startsWith(`${block}_`))?.bytes.length ?? 0;
       return {
         paths: found.map(({ path }) => path),
+        committedTxid: found
+          .find(({ path, bytes }) => path.endsWith('/committed-txid') && bytes.length >= 8)
+          ?.bytes.readBigInt64BE(),
         hasReplica: (text) =>
           found.some(({ path, bytes }) => bytes.includes(text) && checksumsOf(path) > META_HEADER_BYTES),
         hasChecksumOf: (image) => {
@@ -84,5 +87,7 @@ export function hasOnlyCorruptImages(arena) {
 export function hasJournalGap(arena) {
   const names = disksOf(arena, 'journalnode').flatMap(({ paths }) => paths);
   const ranges = names.map((path) => /edits_(?:inprogress_)?(\d+)(?:-(\d+))?$/.exec(path)?.slice(1).map(Number) ?? []);
+  const end = Math.max(...ranges.flatMap(([first, last]) => (first === undefined ? [] : last || Infinity)));
+  if (end > 0 && disksOf(arena, 'journalnode').some(({ committedTxid }) => committedTxid > end)) return true;
   return ranges.some(([first]) => first > 1 && !ranges.some(([, last]) => last === first - 1));
 }
