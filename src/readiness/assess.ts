@@ -140,9 +140,8 @@ function merged(concerns: readonly Concern[]): readonly Concern[] {
     same.reduce((earlier, each) => {
       const [own = [], others = []] = [each.rootCauses, earlier.rootCauses];
       const common = own.filter((cause) => others.map(causeKey).includes(causeKey(cause)));
-      const isEnough = concerns.every((it) =>
-        same.includes(it) ? it.level === 'failed' && it.need && meets(common, it.need) : it.level !== 'failed',
-      );
+      const isAlone = concerns.every((it) => same.includes(it) === (it.level === 'failed'));
+      const isEnough = isAlone && same.some(({ need }) => need !== undefined && meets(common, need));
       return { ...each, rootCauses: isEnough ? common : distinctCauses([...own, ...others]) };
     }),
   );

@@ -139,9 +139,12 @@ export function nextOf(state: ClusterState, findings: readonly Step[], doubts: r
   // The rules for a failover consider every fault. Those for an election or a heartbeat do not.
   const mayNotEnd = first.transient && first.id !== 'no-active' && healing !== undefined;
   const isEnough = repairs(first) || first.needsDecision === true || (first.transient && !mayNotEnd);
+  // A standby reads its next edits once the roll has ended.
+  const roll =
+    first.id === 'standby-lag' ? doubts.find(({ id, transient }) => id === 'edits-gap' && transient) : undefined;
   const { nextStep, command, transient, needsDecision, cure } = isEnough
     ? first
-    : (steps.find(repairs) ?? healing ?? first);
+    : (steps.find(repairs) ?? healing ?? roll ?? first);
   return nextStep === ''
     ? undefined
     : { nextStep, command, transient, ...(needsDecision && { needsDecision }), ...(cure && { cure }) };

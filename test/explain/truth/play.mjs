@@ -80,6 +80,7 @@ export async function playIncident(arena, cluster, plan, onBegin) {
   const met = new Map();
   const present = new Set(obstacles.flatMap(({ causes = [] }) => causes));
   let journal = [];
+  const earlier = [];
 
   /** Waits until the takeover has ended or is blocked. */
   async function follow() {
@@ -108,6 +109,8 @@ export async function playIncident(arena, cluster, plan, onBegin) {
     await stage.pass(300 + dice.below(arena.kind === 'sim' ? dice.pick([3000, 30_000]) : 5000));
     if ([active, stage.activeZkfc].some(hasExited) || tookOver() || count('HealthChanged', [stage.activeZkfc]) > 0)
       stage.discard('the active failed before the trigger');
+    // An outage of ZooKeeper that is injected first can cost the active its session before the planned trigger.
+    if (count('LockLost', [stage.activeZkfc]) > 0) earlier.push('zk-session-lost');
     stage.causes = trigger.causes;
     await trigger.inject(stage, plan);
     for (const obstacle of obstacles) await obstacle.beside?.(stage);
@@ -163,7 +166,13 @@ export async function playIncident(arena, cluster, plan, onBegin) {
   if (standbys.some(hasExited)) effects.push('promotion-failed');
   const hasExpired = events.some(({ to, role }) => to === 'expired' && role === stage.activeZkfc.id);
   if (met.has('zk-quorum-lost') || hasExpired) effects.push('zk-session-lost');
-  return { trigger: stage.causes, obstacles: [...met.values()], present: [...present], effects, tookOver: tookOver() };
+  return {
+    trigger: [...stage.causes, ...earlier],
+    obstacles: [...met.values()],
+    present: [...present],
+    effects,
+    tookOver: tookOver(),
+  };
 }
 
 /** A repair of the obstacles leaves the trigger's host alone. */

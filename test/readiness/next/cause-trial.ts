@@ -127,9 +127,13 @@ function experiment(
     // quorum does not depend on that, and its return can start a failover.
     const isSameTerm = (now) =>
       finding.id === 'zookeeper-quorum' || (now.active === active && (now.hasActiveLock || !hasActiveLock));
-    // Fencing is assessed only while the ZKFC runs.
+    // Fencing is assessed only while the ZKFC runs, and detection only while the one active has the lock.
     const isHidden = (now) =>
-      finding.id === 'fencing' && left.length > 0 && now.roles.some(({ kind, exit }) => kind === 'zkfc' && exit);
+      left.length > 0 &&
+      (finding.id === 'fencing'
+        ? now.roles.some(({ kind, exit }) => kind === 'zkfc' && exit)
+        : finding.id === 'slow-detection' &&
+          now.findings.some(({ id }) => ['two-actives', 'lock-mismatch'].includes(id)));
     const isGone = async (now) =>
       lacks(finding)(now) &&
       !isHidden(now) &&
