@@ -27,7 +27,7 @@ import {
   sessionExpired,
   standbyRequested,
 } from './phases.js';
-import { processEnded, processRuns, processStalled } from './processes.js';
+import { powerLost, powerRestored, processEnded, processRuns, processStalled } from './processes.js';
 import { withRepairWait } from './repairs.js';
 import { endRequested, withLockKept } from './requests.js';
 import { activeZkfcOf, factsOf, injectedText, memberOf, withFacts, type Account, type Injected } from './state.js';
@@ -139,10 +139,7 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
     case 'RoleGone': {
       const { target } = event;
       if (memberOf(account, target)) return processEnded(account, target, { text: `${target} died`, atMs });
-      const lost = account.members.filter(({ host }) => host === target);
-      const injected: Injected = { verb: 'lost power', target };
-      const end = { injected, text: injectedText(injected), atMs };
-      return lost.reduce((each, { id }) => processEnded(each, id, end), account);
+      return powerLost(account, target, atMs);
     }
     case 'RoleStopped': {
       if (event.code !== 0) return processEnded(account, role, { text: `${role} aborted`, atMs, isAbort: true });
@@ -154,7 +151,7 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
     case 'RoleResumed':
       return processRuns(withStepSeen(account), event.target, atMs);
     case 'RoleLaunched':
-      return withFacts(withStepSeen(account), event.target, { launchedMs: atMs });
+      return withFacts(powerRestored(withStepSeen(account), event.target, atMs), event.target, { launchedMs: atMs });
     case 'RoleStarted': {
       const { voters, groups } = event.config?.zookeeper ?? account;
       return processRuns({ ...account, voters, groups, timeouts: event.config?.zkfc ?? account.timeouts }, role, atMs);

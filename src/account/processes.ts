@@ -1,4 +1,5 @@
 /** Follows the processes of a nameservice as they end, freeze and return. */
+import type { FaultInForce } from '../base/fault.js';
 import { REPORT_LAG_MS } from './cause.js';
 import { withDisturbance, withEnded } from './disturbances.js';
 import { begin, vacated } from './phases.js';
@@ -50,6 +51,26 @@ export function processEnded(account: Account, role: string, end: ProcessEnd): A
   if (role === active) return vacated(next, atMs);
   return role === lock?.zkfc ? { ...next, lock: { orphanedMs: atMs, isStopped: isStop, ...lock } } : next;
 }
+
+const powerFaultOf = (host: string): string => `power of ${host}`;
+
+/** If no process of the host was left to end, what remains of the fault is that the host answers nothing. */
+export function powerLost(account: Account, host: string, atMs: number): Account {
+  const roles = account.members.filter((each) => each.host === host);
+  const injected: Injected = { verb: 'lost power', target: host };
+  const end = { injected, text: injectedText(injected), atMs };
+  const next = roles.reduce((each, { id }) => processEnded(each, id, end), account);
+  if (roles.length === 0 || inForce(next).some(({ text }) => text === end.text)) return next;
+  const fault: FaultInForce = {
+    id: powerFaultOf(host),
+    fault: { type: 'cut', from: [host], to: ['*'] },
+    sinceMs: atMs,
+  };
+  return withDisturbance(next, { kind: 'fault', fault, ...end }, true);
+}
+
+export const powerRestored = (account: Account, host: string, atMs: number): Account =>
+  withEnded(account, atMs, ({ fault }) => fault?.id === powerFaultOf(host));
 
 function forgetProcess(account: Account, role: string, atMs: number): Account {
   const next = account.timers

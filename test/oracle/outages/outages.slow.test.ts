@@ -15,7 +15,7 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
       31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679, 10207, 455006, 455132, 455170,
       455183, 455189, 455273, 878654, 16459, 74219, 59171, 303322, 980448, 980457, 241044, 415136, 523717, 703822,
       703824, 703848, 699046, 692837, 692850, 692855, 784614, 784639, 372587, 353309, 263303, 129341, 766918, 751003,
-      100906, 934182, 934183,
+      100906, 934182, 934183, 778831,
     ];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
@@ -72,6 +72,22 @@ test.for([
       { verb: 'kill', targets: ['journal-majority'], atMs: 7449 },
     ];
     const trial = await trialOf(100_906, { shape: DEFAULT_SHAPE, repairMs, faults });
+    expect(await complaintsAbout(trial, trial.listed)).toEqual([]);
+  },
+);
+
+test.for([
+  [75, 9000],
+  [75, 30_000],
+  [3000, 18_783],
+])(
+  'a power loss from %i to %i ms counts on a host whose roles are dead, if it delays fencing',
+  async ([atMs, untilMs]) => {
+    const faults = [
+      { verb: 'kill', targets: ['active-host'], atMs: 24, untilMs: 35_000 },
+      { verb: 'losePower', targets: ['active-host'], atMs, untilMs },
+    ];
+    const trial = await trialOf(778_831, { shape: DEFAULT_SHAPE, repairMs: 40_000, faults });
     expect(await complaintsAbout(trial, trial.listed)).toEqual([]);
   },
 );
