@@ -251,6 +251,13 @@ function electionCulprits(account: Account, { beganMs: sinceMs, from }: Takeover
   );
 }
 
+const cutsPower = ({ injected }: Disturbance, { host }: Member): boolean =>
+  injected?.verb === 'lost power' && injected.target === host;
+
+/** A host without power answers as little as one behind a cut. */
+const hides = (fault: Disturbance, from: Member, target: Member): boolean =>
+  affectsLink(fault, from, target) || cutsPower(fault, target);
+
 /** The ZKFC has the lock, and is fencing or promoting. */
 function promotionCulprits(account: Account, pair: Pair, { beganMs: sinceMs, cause }: Takeover): Some {
   const { nameNode, zkfc } = pair;
@@ -263,9 +270,9 @@ function promotionCulprits(account: Account, pair: Pair, { beganMs: sinceMs, cau
         since(account, step.startedMs).filter(
           (each) => step.key === CONNECT_RETRY_INTERVAL && affectsRole(each, target),
         ),
-      () => partsOf(account, cause).filter((each) => each.endedMs === undefined && affectsLink(each, zkfc, target)),
+      () => partsOf(account, cause).filter((each) => each.endedMs === undefined && hides(each, zkfc, target)),
       ...[NOW, step.startedMs].flatMap((ms) => [
-        () => since(account, ms).filter((each) => affectsLink(each, zkfc, target)),
+        () => since(account, ms).filter((each) => hides(each, zkfc, target)),
         () => since(account, ms).filter((each) => affectsRole(each, target)),
       ]),
     );
@@ -338,7 +345,7 @@ export function startBlockersOf(account: Account, found: Some): Some {
     const isLoading = role.kind === 'namenode' && launchedMs > Math.max(atMs, failedStartMs ?? atMs);
     return [
       ...(isLoading ? reasonsSince(account, NOW, (some) => lacksJournal(account, role, some)) : []),
-      ...inForce(account).filter(({ injected }) => injected?.verb === 'lost power' && injected.target === role.host),
+      ...inForce(account).filter((each) => cutsPower(each, role)),
       ...(failedStartMs === undefined ? [] : since(account, failedStartMs).filter((each) => !canWrite([each], role))),
     ];
   });

@@ -15,7 +15,7 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
       31, 160, 262, 291, 700010, 700177, 700225, 700237, 700266, 720059, 340009, 982679, 10207, 455006, 455132, 455170,
       455183, 455189, 455273, 878654, 16459, 74219, 59171, 303322, 980448, 980457, 241044, 415136, 523717, 703822,
       703824, 703848, 699046, 692837, 692850, 692855, 784614, 784639, 372587, 353309, 263303, 129341, 766918, 751003,
-      100906, 934182, 934183, 778831,
+      100906, 934182, 934183, 778831, 763999,
     ];
 const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
 
@@ -91,6 +91,20 @@ test.for([
     expect(await complaintsAbout(trial, trial.listed)).toEqual([]);
   },
 );
+
+test.for([
+  ['a kill of the active', { verb: 'kill', targets: ['active'] }],
+  ['a pause of the active', { verb: 'pause', targets: ['active'] }],
+  ['a cut between the fencer and the active', { fault: { type: 'cut', from: ['standby-zkfc'], to: ['active'] } }],
+])('fencing waits for a power loss that follows %s', async ([, first]) => {
+  const faults = [
+    { ...first, atMs: 16 },
+    { verb: 'losePower', targets: ['active-host'], atMs: 17 },
+  ];
+  const trial = await trialOf(763_999, { shape: DEFAULT_SHAPE, repairMs: 60_000, faults });
+  expect(await complaintsAbout(trial, trial.listed)).toEqual([]);
+  expect(trial.listed[0].causes.join()).toContain('m1 lost power');
+});
 
 /**
  * An isolated leader, an outage between two writes, one in which the old active acknowledged a write, a ZKFC that
