@@ -84,15 +84,20 @@ function restartOf(cluster: Cluster, role: RoleState): Repair {
 }
 
 /** What would make a role exit at its start, or abort again: its disk, DNS, or the servers it needs. */
-export function startObstacle(cluster: Cluster, role: RoleState): Pick<Problem, 'evidence' | 'remedy'> | undefined {
+export function startObstacle(
+  cluster: Cluster,
+  role: RoleState,
+): Pick<Problem, 'evidence' | 'remedy' | 'furtherCauses'> | undefined {
   const journalNodes = role.kind === 'namenode' ? cluster.ofKind('journalnode') : [];
-  const own = worstOf(
+  const obstacles = [
     diskProblem(cluster, role, Infinity),
     ...journalNodes.map((it) => nameProblem(cluster, role, it)),
     ...journalNodes
       .filter(({ id }) => role.stored?.soleHolders?.includes(id))
       .flatMap((it) => [processProblem(cluster, it), linkProblem(cluster, role, it, { isNew: true })]),
-  );
+  ];
+  // Each of them stops this role, whichever role has the problem.
+  const own = worstOf(...obstacles.map((each) => each && { ...each, role: role.id }));
   // A DataNode that is running may not need to sync, but one that starts does.
   if (own?.level === 'failed' || (role.kind === 'datanode' && own?.level === 'unknown')) return own;
   // A ZKFC cannot start without ZooKeeper. Servers that are down have a finding of their own, which comes first.
@@ -157,7 +162,10 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
     const remedy = restartOf(cluster, role);
     const phrase = remedy.condition === 'edits-gap' ? 'edits that {} {needs|need} are missing' : '{} {is|are} down';
     const down = problemOf(role, 'failed', phrase, all, remedy);
-    const furtherCauses = [obstacle, storageProblemOf(cluster, role)].flatMap((each) => each?.remedy.causes ?? []);
+    const furtherCauses = [obstacle, storageProblemOf(cluster, role)].flatMap((each) => [
+      ...(each?.remedy.causes ?? []),
+      ...(each?.furtherCauses ?? []),
+    ]);
     return worstOf({ ...down, why, furtherCauses }, holdProblem(cluster, role, 'startup'));
   }
   if (role.answers) return undefined;

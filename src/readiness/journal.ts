@@ -73,7 +73,15 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
   }
   const margin = { detail: marginText(cluster, { voters: nodes }, all) };
   // recoveryConcerns leaves a JournalNode with a problem of its own to this finding.
-  const standbys = cluster.ofKind('namenode').filter(({ answers, haState }) => answers && haState === 'STANDBY');
+  // A standby whose links alone may cost it the majority has a finding about the quorum instead.
+  const hasLinks = (it: RoleState): boolean =>
+    isUsable(
+      limitingOf(
+        nodes.map((node) => journalLinkProblem(cluster, it, node)),
+        majorityOf(nodes),
+      ),
+    );
+  const standbys = cluster.ofKind('namenode').filter((it) => it.answers && it.haState === 'STANDBY' && hasLinks(it));
   const impaired = nodes.map((node, index) =>
     worstOf(reached[index], ...standbys.map((it) => own[index] && journalLinkProblem(cluster, it, node))),
   );
