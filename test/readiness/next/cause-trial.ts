@@ -57,6 +57,15 @@ const lacks =
   ({ findings, active }) =>
     finding.id === 'no-active' ? active !== undefined : !findings.some((each) => isSame(each, finding));
 
+/** The worse findings that take the place of one whose causes remain. */
+const REPLACED_BY = { 'slow-detection': ['two-actives', 'lock-mismatch'], 'zookeeper-degraded': ['zookeeper-quorum'] };
+
+/** Fencing is assessed only while the ZKFC runs. */
+const isHidden = (finding, { roles, findings }) =>
+  finding.id === 'fencing'
+    ? roles.some(({ kind, exit }) => kind === 'zkfc' && exit)
+    : findings.some(({ id }) => REPLACED_BY[finding.id]?.includes(id));
+
 const leaveSafeMode = ({ address, port }) => `hdfs dfsadmin -fs hdfs://${address}:${port} -safemode leave`;
 
 /** Besides the root causes, a headline can name a setting or a state that a command ends. */
@@ -127,16 +136,9 @@ function experiment(
     // quorum does not depend on that, and its return can start a failover.
     const isSameTerm = (now) =>
       finding.id === 'zookeeper-quorum' || (now.active === active && (now.hasActiveLock || !hasActiveLock));
-    // Fencing is assessed only while the ZKFC runs, and detection only while the one active has the lock.
-    const isHidden = (now) =>
-      left.length > 0 &&
-      (finding.id === 'fencing'
-        ? now.roles.some(({ kind, exit }) => kind === 'zkfc' && exit)
-        : finding.id === 'slow-detection' &&
-          now.findings.some(({ id }) => ['two-actives', 'lock-mismatch'].includes(id)));
     const isGone = async (now) =>
       lacks(finding)(now) &&
-      !isHidden(now) &&
+      !(left.length > 0 && isHidden(finding, now)) &&
       (finding.id === 'no-active'
         ? writerEpochOf(now.roles) > epoch || (isElected(now) && (await survivesWrite(cluster, now.active)))
         : left.length === 0 || isSameTerm(now));
