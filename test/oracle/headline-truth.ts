@@ -12,6 +12,7 @@ export class Truth {
   /** By NameNode: `standby` (which includes an observer), `active`, or `changing`. */
   #services = new Map();
   #epochs = new Map();
+  #acknowledged = new Set();
   /** The id of a NameNode for each time that it left safe mode, changed its services, or ended. */
   #changed = [];
   #writes = 0;
@@ -44,9 +45,12 @@ export class Truth {
     if (text.includes('Safe mode is OFF')) this.#changed.push(role);
     if (text === 'Starting services required for standby state') this.#enter(role, 'standby');
     if (text.startsWith('Stopping services started for')) this.#enter(role, 'changing');
+    // A promotion also waits for the NameNode's own directories, which can be slower than the JournalNodes.
+    if (text.startsWith('Not starting CacheReplicationMonitor') && this.#acknowledged.delete(role))
+      this.#enter(role, 'active');
   }
 
-  /** A NameNode becomes active when a quorum has acknowledged the first edit of its segment. */
+  /** A NameNode can become active only when a quorum has acknowledged the first edit of its segment. */
   onTrace({ type, role, epoch, path, session }) {
     const isUnlock = type === 'EphemeralDeleted' && path.endsWith('ActiveStandbyElectorLock');
     if (isUnlock && !this.unlocks.some((each) => each.session === session && each.role === role))
@@ -54,7 +58,7 @@ export class Truth {
     if (type !== 'EditsAcknowledged' || this.#epochs.get(role) === epoch) return;
     this.#epochs.set(role, epoch);
     this.steps++;
-    this.#enter(role, 'active');
+    this.#acknowledged.add(role);
   }
 
   onEnd({ role }) {

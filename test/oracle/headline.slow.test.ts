@@ -16,11 +16,12 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
  * A write that waits for two rolls on a slow disk, a ZooKeeper observer, an election within one probe, a failover to a
  * frozen standby, a ZKFC that starts beside an unhealthy NameNode, a promotion that outlasts its ZKFC's session, a
  * write that returns after its fault has ended, an election that outlasts its fault, a restarted observer, an
- * answer that a slow disk delays until after a cut, and a failover without a ZooKeeper leader.
+ * answer that a slow disk delays until after a cut, a failover without a ZooKeeper leader, and a promotion that
+ * waits for the NameNode's own disk.
  */
 const RARE_SEEDS = process.env.ORACLE_SEEDS
   ? []
-  : [269729, 477484, 151981, 1105016, 941252, 870155, 870341, 870469, 499945, 1296759, 1296761];
+  : [269729, 477484, 151981, 1105016, 941252, 870155, 870341, 870469, 499945, 1296759, 1296761, 729789];
 const seeds = [...seedsOf(1, 25), ...HARD_SEEDS, ...RARE_SEEDS, ...weightedSeeds(24)];
 
 const trials = trialsOf(judgeHeadlines);
