@@ -70,6 +70,7 @@ const newestImageOf = (nameFiles: readonly string[]): bigint | undefined =>
 interface Copy {
   readonly firstTxid: bigint;
   readonly lastTxid: bigint | undefined;
+  readonly isFinalized: boolean;
   readonly firstUnreadable?: bigint;
 }
 
@@ -84,11 +85,12 @@ function copiesOf(journal: RoleStorage): readonly Copy[] {
       const { firstTxid } = segment;
       const lastTxid = segment.kind === 'finalized' ? segment.lastTxid : txid === undefined ? undefined : BigInt(txid);
       const bytes = corrupted.includes(firstTxid) ? journal.read(`${at}/current/${name}`) : undefined;
-      if (bytes === undefined || lastTxid === undefined) return [{ firstTxid, lastTxid }];
+      const copy = { firstTxid, lastTxid, isFinalized: segment.kind === 'finalized' };
+      if (bytes === undefined || lastTxid === undefined) return [copy];
       const scanner = new SegmentScanner();
       scanner.push(bytes);
       const next = (scanner.finish().lastTxid ?? firstTxid - 1n) + 1n;
-      return [{ firstTxid, lastTxid, ...(next <= lastTxid && { firstUnreadable: next }) }];
+      return [{ ...copy, ...(next <= lastTxid && { firstUnreadable: next }) }];
     }),
   );
 }
@@ -97,7 +99,10 @@ function copiesOf(journal: RoleStorage): readonly Copy[] {
 function firstCorruptedTxid(nameFiles: readonly string[], journals: readonly RoleStorage[]): string | undefined {
   const newest = newestImageOf(nameFiles);
   if (newest === undefined || !journals.some(({ role }) => role.corruptedFiles?.length)) return undefined;
-  const copies = journals.flatMap(copiesOf);
+  const all = journals.flatMap(copiesOf);
+  // Once a segment is finalized, neither a reader nor a recovery uses a copy that is still in progress.
+  const finalized = all.flatMap(({ isFinalized, firstTxid }) => (isFinalized ? firstTxid : []));
+  const copies = all.filter(({ isFinalized, firstTxid }) => isFinalized || !finalized.includes(firstTxid));
   const isReadable = (txid: bigint): boolean =>
     copies.some(
       ({ firstTxid, lastTxid = txid, firstUnreadable = lastTxid + 1n }) => firstTxid <= txid && txid < firstUnreadable,

@@ -1,5 +1,7 @@
 /** The truth about acknowledged data, from a search of the simulated disks. It shares no code with the advice. */
 import { createHash } from 'node:crypto';
+import { basename } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { directoriesOf } from '../../../src/arena/sim-roles.js';
 
 const META_HEADER_BYTES = 7;
@@ -7,6 +9,16 @@ const META_HEADER_BYTES = 7;
 function filesIn(node, path) {
   if (node?.kind === 'file') return [{ path, bytes: node.read(0, node.size) }];
   return [...(node?.children ?? [])].flatMap(([name, child]) => filesIn(child, `${path}/${name}`));
+}
+
+/** A segment has a header of 8 bytes. Each edit has its opcode, its length, its txid and fields, and then a CRC. */
+function isIntact(segment) {
+  for (let at = 8; at < segment.length;) {
+    const end = at + 5 > segment.length ? Infinity : at + 1 + segment.readUInt32BE(at + 1);
+    if (end + 4 > segment.length || crc32(segment.subarray(at, end)) !== segment.readUInt32BE(end)) return false;
+    at = end + 4;
+  }
+  return segment.length > 8;
 }
 
 function disksOf(arena, kind) {
@@ -22,6 +34,9 @@ function disksOf(arena, kind) {
         committedTxid: found
           .find(({ path, bytes }) => path.endsWith('/committed-txid') && bytes.length >= 8)
           ?.bytes.readBigInt64BE(),
+        finalized: found.flatMap(({ path, bytes }) =>
+          /edits_\d+-\d+$/.test(path) ? { name: basename(path), bytes } : [],
+        ),
         hasReplica: (text) =>
           found.some(({ path, bytes }) => bytes.includes(text) && checksumsOf(path) > META_HEADER_BYTES),
         hasChecksumOf: (image) => {
@@ -90,4 +105,12 @@ export function hasJournalGap(arena) {
   const end = Math.max(...ranges.flatMap(([first, last]) => (first === undefined ? [] : last || Infinity)));
   if (end > 0 && disksOf(arena, 'journalnode').some(({ committedTxid }) => committedTxid > end)) return true;
   return ranges.some(([first]) => first > 1 && !ranges.some(([, last]) => last === first - 1));
+}
+
+/** Whether every copy of a finalized segment is corrupt. */
+export function hasCorruptSegment(arena) {
+  const copies = disksOf(arena, 'journalnode').flatMap(({ finalized }) => finalized);
+  return [...Map.groupBy(copies, ({ name }) => name).values()].some(
+    (same) => !same.some(({ bytes }) => isIntact(bytes)),
+  );
 }

@@ -1,5 +1,13 @@
 /** One case of the invariant: break a cluster, follow the advice, and judge the end by the disks and a client. */
-import { fateOf, hasContent, hasJournalGap, hasOnlyCorruptImages, isInTwoNamespaces, isServable } from './disks.js';
+import {
+  fateOf,
+  hasContent,
+  hasCorruptSegment,
+  hasJournalGap,
+  hasOnlyCorruptImages,
+  isInTwoNamespaces,
+  isServable,
+} from './disks.js';
 import { followNext } from './follow.js';
 import { breakCluster } from './mistakes.js';
 import { observe } from './repairs.js';
@@ -10,7 +18,7 @@ const WRITE_LIMIT_MS = 600_000;
 /** What is at stake, if anything. It is judged before the first step, so the advice cannot create its own excuse. */
 function stakeOf({ arena, files, failedFiles }) {
   if (files.some((file) => fateOf(arena, file) === 'at stake')) return 'an acknowledged file';
-  if (files.length > 0 && hasJournalGap(arena)) return 'committed edits';
+  if (files.length > 0 && (hasJournalGap(arena) || hasCorruptSegment(arena))) return 'committed edits';
   if (hasOnlyCorruptImages(arena)) return 'the last image';
   // On disk, a write that failed half-way looks like an acknowledged one.
   const isInDoubt = (file) =>
