@@ -229,8 +229,11 @@ export function causeTrial(seed) {
       result.errors.push(...errors);
     };
     // No experiment can repair a cause that needs a decision.
+    const isNamed = (cause) =>
+      cause.type === 'storage' && finding.rootCauses.some(({ target }) => target === cause.target);
     const isOpen = (each) =>
-      each.needsDecision && (each === finding || (finding.id === 'no-active' && each.blocksPromotion));
+      each.needsDecision &&
+      (each === finding || each.rootCauses.some(isNamed) || (finding.id === 'no-active' && each.blocksPromotion));
     if (finding !== undefined && !finding.transient && !findings.some(isOpen)) {
       const named = causesIn(group.summary, finding, now);
       const omitted = named.filter(
