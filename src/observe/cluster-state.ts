@@ -60,7 +60,7 @@ export interface StoredData {
   readonly hasAllEdits?: boolean;
   /** NameNode: the JournalNodes that have the only copy of a transaction after its image. */
   readonly soleHolders?: readonly string[];
-  /** JournalNode, after an abort of a NameNode: the newest stored transaction, if no JournalNode has an open segment. */
+  /** JournalNode, after an abort of a NameNode: the end of the newest segment on any of them, if it is finalized. */
   readonly lastTxid?: string;
   /** ZooKeeper server: it has no snapshot and no transaction log. */
   readonly isEmpty?: boolean;
