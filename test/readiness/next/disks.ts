@@ -1,6 +1,5 @@
 /** The truth about acknowledged data, from a search of the simulated disks. It shares no code with the advice. */
 import { createHash } from 'node:crypto';
-import { basename } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { directoriesOf } from '../../../src/arena/sim-roles.js';
 
@@ -13,12 +12,13 @@ function filesIn(node, path) {
 
 /** A segment has a header of 8 bytes. Each edit has its opcode, its length, its txid and fields, and then a CRC. */
 function isIntact(segment) {
-  for (let at = 8; at < segment.length;) {
+  // A segment in progress is padded with 0xff.
+  for (let at = 8; at < segment.length && segment[at] !== 0xff;) {
     const end = at + 5 > segment.length ? Infinity : at + 1 + segment.readUInt32BE(at + 1);
     if (end + 4 > segment.length || crc32(segment.subarray(at, end)) !== segment.readUInt32BE(end)) return false;
     at = end + 4;
   }
-  return segment.length > 8;
+  return true;
 }
 
 function disksOf(arena, kind) {
@@ -34,9 +34,10 @@ function disksOf(arena, kind) {
         committedTxid: found
           .find(({ path, bytes }) => path.endsWith('/committed-txid') && bytes.length >= 8)
           ?.bytes.readBigInt64BE(),
-        finalized: found.flatMap(({ path, bytes }) =>
-          /edits_\d+-\d+$/.test(path) ? { name: basename(path), bytes } : [],
-        ),
+        segments: found.flatMap(({ path, bytes }) => {
+          const [, first, last] = /edits_(?:inprogress_)?(\d+)(-\d+)?$/.exec(path) ?? [];
+          return first === undefined ? [] : { first, isFinalized: last !== undefined, bytes };
+        }),
         hasReplica: (text) =>
           found.some(({ path, bytes }) => bytes.includes(text) && checksumsOf(path) > META_HEADER_BYTES),
         hasChecksumOf: (image) => {
@@ -107,10 +108,11 @@ export function hasJournalGap(arena) {
   return ranges.some(([first]) => first > 1 && !ranges.some(([, last]) => last === first - 1));
 }
 
-/** Whether every copy of a finalized segment is corrupt. */
+/** Whether every copy of a segment is corrupt. Once it is finalized, a copy in progress does not count. */
 export function hasCorruptSegment(arena) {
-  const copies = disksOf(arena, 'journalnode').flatMap(({ finalized }) => finalized);
-  return [...Map.groupBy(copies, ({ name }) => name).values()].some(
-    (same) => !same.some(({ bytes }) => isIntact(bytes)),
-  );
+  const copies = disksOf(arena, 'journalnode').flatMap(({ segments }) => segments);
+  return [...Map.groupBy(copies, ({ first }) => first).values()].some((same) => {
+    const finalized = same.filter(({ isFinalized }) => isFinalized);
+    return !(finalized.length > 0 ? finalized : same).some(({ bytes }) => isIntact(bytes));
+  });
 }
