@@ -13,6 +13,7 @@ import type { ObservableRef } from './conditions.js';
 import { causeBehind, lostHost } from './hosts.js';
 import {
   act,
+  allCausesOf,
   concernOf,
   idsOf,
   problemOf,
@@ -162,10 +163,7 @@ export function processProblem(cluster: Cluster, role: RoleState): Problem | und
     const remedy = restartOf(cluster, role);
     const phrase = remedy.condition === 'edits-gap' ? 'edits that {} {needs|need} are missing' : '{} {is|are} down';
     const down = problemOf(role, 'failed', phrase, all, remedy);
-    const furtherCauses = [obstacle, storageProblemOf(cluster, role)].flatMap((each) => [
-      ...(each?.remedy.causes ?? []),
-      ...(each?.furtherCauses ?? []),
-    ]);
+    const furtherCauses = [obstacle, storageProblemOf(cluster, role)].flatMap((it) => (it ? allCausesOf([it]) : []));
     return worstOf({ ...down, why, furtherCauses }, holdProblem(cluster, role, 'startup'));
   }
   if (role.answers) return undefined;

@@ -102,7 +102,7 @@ export function journalConcerns(cluster: Cluster): readonly Concern[] {
 
 const FIND_EDITS = decision('find the missing edits on another NameNode or in a backup, or give them up');
 
-/** If the newest segment was deleted everywhere, each promotion aborts in the recovery of the one before it. */
+/** If the newest segment was deleted everywhere, the recovery of an earlier one aborts each promotion. */
 function erasedEndConcerns(nodes: readonly RoleState[]): readonly Concern[] {
   const [last] = nodes.flatMap(({ stored }) => stored?.lastTxid ?? []);
   const ahead = last === undefined ? [] : aheadOf(nodes, [{ txid: last }]);
@@ -114,7 +114,7 @@ function erasedEndConcerns(nodes: readonly RoleState[]): readonly Concern[] {
   return concernOf('edits-gap', problems, { condition: 'journal-quorum-lost/erased-edits', blocksWrites: true });
 }
 
-/** A NameNode can be promoted although the only segment was deleted everywhere. It aborts at its first edit. */
+/** A NameNode can be promoted although the newest segment was deleted everywhere. It aborts at its first edit. */
 function erasedEditConcerns(active: RoleState, nodes: readonly RoleState[]): readonly Concern[] {
   // A JournalNode goes on reporting the last txid of a deleted segment until it gets a new one.
   const lagging = nodes.filter(({ unwrittenTxns }) => unwrittenTxns !== undefined);

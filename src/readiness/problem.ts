@@ -219,10 +219,12 @@ export function unverified(id: FindingId, level: 'unknown' | 'unchecked', summar
   return { id, level, roles: [], summary, evidence: '', remedy: act('') };
 }
 
-const causesOf = (problems: readonly Problem[]): readonly RootCause[] =>
+type Caused = Pick<Problem, 'remedy' | 'furtherCauses'>;
+
+const causesOf = (problems: readonly Caused[]): readonly RootCause[] =>
   problems.flatMap(({ remedy }) => remedy.causes ?? []);
 
-export const allCausesOf = (problems: readonly Problem[]): readonly RootCause[] =>
+export const allCausesOf = (problems: readonly Caused[]): readonly RootCause[] =>
   distinctCauses([...causesOf(problems), ...problems.flatMap(({ furtherCauses = [] }) => furtherCauses)]);
 
 /** Combines `start jn1` and `start jn2` into `start jn1 jn2`. */

@@ -101,10 +101,11 @@ export function hasOnlyCorruptImages(arena) {
 
 /** Whether committed transactions are on no JournalNode, so that a restarted NameNode cannot get past them. */
 export function hasJournalGap(arena) {
-  const names = disksOf(arena, 'journalnode').flatMap(({ paths }) => paths);
+  const disks = disksOf(arena, 'journalnode');
+  const names = disks.flatMap(({ paths }) => paths);
   const ranges = names.map((path) => /edits_(?:inprogress_)?(\d+)(?:-(\d+))?$/.exec(path)?.slice(1).map(Number) ?? []);
   const end = Math.max(...ranges.flatMap(([first, last]) => (first === undefined ? [] : last || Infinity)));
-  if (end > 0 && disksOf(arena, 'journalnode').some(({ committedTxid }) => committedTxid > end)) return true;
+  if (end > 0 && disks.some(({ committedTxid }) => committedTxid > end)) return true;
   return ranges.some(([first]) => first > 1 && !ranges.some(([, last]) => last === first - 1));
 }
 
