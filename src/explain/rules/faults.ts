@@ -1,7 +1,7 @@
 /** Rules for faults that can either start an incident or block a takeover, depending on where they are logged. */
 import type { Diagnosis } from '../incident.js';
 import type { MessageName } from '../../logs/messages/patterns.js';
-import { beganAt, MINUTE_MS, named, type Observation } from '../observation.js';
+import { beganAt, lengthMs, MINUTE_MS, named, type Observation } from '../observation.js';
 import { KERBEROS_REASONS } from '../../logs/problems/kerberos.js';
 import { rootOf } from '../../logs/quote.js';
 import { journalAnswers, type JournalReason } from './journal-answers.js';
@@ -238,10 +238,13 @@ export function quorumFaults(scope: Scope): readonly Rule<Diagnosis>[] {
       /QJM to/.test(seen.record.message)
     );
   });
-  const slowDisk = where(
-    anywhere('sync-slow'),
-    ({ values }, scene) => Number(values.ms) >= Number(timedOut(scene)?.[0]?.values.ms) / 4,
-  );
+  /** A sync explains the timeout only if it was under way during the wait. */
+  const slowDisk = where(anywhere('sync-slow'), (sync, scene) => {
+    const [wait] = timedOut(scene) ?? [];
+    return (
+      wait !== undefined && lengthMs(sync) >= lengthMs(wait) / 4 && beganAt(sync) <= wait.at && sync.at >= beganAt(wait)
+    );
+  });
   return [
     {
       name: 'journal-timeout',

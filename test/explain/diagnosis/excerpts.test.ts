@@ -354,3 +354,17 @@ test.each([
   );
   expect(incidents).toMatchObject([{ obstacle }]);
 });
+
+test.each([
+  ['ends during the wait', 95, true],
+  ['ends after the abort', 105, true],
+  ['begins after the abort', 115, false],
+  ['ends before the wait', 75, false],
+])('a slow sync that %s', async (_, endSeconds, isCause) => {
+  const { incidents } = await analyze([
+    { name: 'nn1.log', text: [at(100, FLUSH), NO_QUORUM].join('\n') },
+    { name: 'jn1.log', text: at(endSeconds, 'server.Journal: Sync of transaction range 5-5 took 12000ms') },
+  ]);
+  expect(incidents).toMatchObject([{ trigger: 'journal-timeout' }]);
+  expect(incidents[0].claims[0].summary.includes('slow disk')).toBe(isCause);
+});
