@@ -166,8 +166,11 @@ export async function playIncident(arena, cluster, plan, onBegin) {
   if (standbys.some(hasExited)) effects.push('promotion-failed');
   const hasExpired = events.some(({ to, role }) => to === 'expired' && role === stage.activeZkfc.id);
   if (met.has('zk-quorum-lost') || hasExpired) effects.push('zk-session-lost');
+  // An orderly stop of all NameNodes is a planned shutdown. The incident then begins with the start that fails.
+  const isShutdown = [active, ...standbys].every(({ id }) => stage.stoppedInOrder.has(id));
+  const failedStart = isShutdown && standbys.some(hasExited) ? promotion.flatMap(({ causes }) => causes) : [];
   return {
-    trigger: [...stage.causes, ...earlier],
+    trigger: [...stage.causes, ...earlier, ...failedStart],
     obstacles: [...met.values()],
     present: [...present],
     effects,

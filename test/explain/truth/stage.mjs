@@ -22,6 +22,8 @@ export class Stage {
   #repairs = new Map();
   /** The right names for the trigger. */
   causes = [];
+  /** The ids of the roles that have had an orderly stop. */
+  stoppedInOrder = new Set();
 
   constructor(arena, timers, dice) {
     Object.assign(this, { arena, timers, dice });
@@ -95,7 +97,10 @@ export class Stage {
   }
 
   kill = (roles) => this.#signal('kill', roles, 'down', 'start');
-  stop = (roles) => this.#signal('stop', roles, 'down', 'start');
+  stop(roles) {
+    for (const { id } of roles) this.stoppedInOrder.add(id);
+    return this.#signal('stop', roles, 'down', 'start');
+  }
   freeze = (roles) => this.#signal('pause', roles, 'frozen', 'resume');
 
   async powerOff(role) {

@@ -83,6 +83,7 @@ test.each([
   ['a standby that won the lock before the old active was promoted has delayed nothing', 312_355, 'intact'],
   ['a session that is lost before the host freezes is the trigger', 763_171, 'intact'],
   ['a slow sync long after an abort does not explain it', 262_403, 'intact'],
+  ['after an orderly stop of all NameNodes, a start that fails is the trigger', 193_273, 'intact'],
 ])('%s', async (_, seed, damage) => {
   const result = await evaluate(await recordSimulated(seed), damage);
   expect(result).toMatchObject({ isFalseAllClear: false, wrongCauses: [], inventedOffsets: 0 });
