@@ -59,7 +59,8 @@ const cannotFenceAny = ({ id, rootCauses = [], keepsLock }: Concern): boolean =>
 /**
  * What makes a standby abort once the former active is back and needs no fencing. The breadcrumb then names the
  * standby, which cannot be fenced either, so the former active does not get its turn. The same goes for a paused
- * standby whose ZKFC has not noticed that yet.
+ * standby whose ZKFC has not noticed that yet. A method that hangs is the obstacle itself, because it can begin before
+ * the former active is back.
  */
 function fatalObstacles(cluster: Cluster, standby: RoleState, ensemble: Ensemble | undefined): readonly Concern[] {
   const absent = concernOf('no-standby', [absenceOf(cluster, standby)]);
@@ -67,8 +68,9 @@ function fatalObstacles(cluster: Cluster, standby: RoleState, ensemble: Ensemble
   if (absent.length > 0 && !isUnnoticed) return [];
   const { election, promotion } = asStandby(cluster, standby, ensemble);
   const failed = promotion.filter(hasFailed);
-  if (election.some(hasFailed) || !failed.some(cannotFenceAny)) return [];
-  return [...absent, ...failed.filter(({ id }) => id !== 'fencing')];
+  const fatal = [...absent, ...failed.filter(({ id }) => id !== 'fencing')];
+  if (election.some(hasFailed) || fatal.length === 0) return [];
+  return failed.some(cannotFenceAny) ? fatal : failed.filter(({ keepsLock }) => keepsLock);
 }
 
 export function promotionOf(
