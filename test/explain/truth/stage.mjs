@@ -20,6 +20,8 @@ export class Stage {
   conditions = new Map();
   /** Role id -> the action that ends its fault. */
   #repairs = new Map();
+  /** The ids of the roles whose directories are empty. No repair changes that. */
+  #wiped = new Set();
   /** The right names for the trigger. */
   causes = [];
   /** The ids of the roles that have had an orderly stop. */
@@ -123,6 +125,7 @@ export class Stage {
   async wipe(role) {
     await this.arena.kill([role]);
     await this.arena.wipe(role);
+    this.#wiped.add(role.id);
     await this.arena.start([role]);
     this.#mark([role], 'storage', () => {});
     await this.pass(1500);
@@ -138,7 +141,10 @@ export class Stage {
   async repair(roles) {
     const repairs = roles.map(({ id }) => this.#repairs.get(id));
     await Promise.race([Promise.all(repairs.map((repair) => repair?.())), this.pass(this.timers.limitMs)]);
-    for (const { id } of roles) this.conditions.delete(id);
+    for (const { id } of roles) {
+      if (this.#wiped.has(id)) this.conditions.set(id, 'storage');
+      else this.conditions.delete(id);
+    }
   }
 
   // Commands

@@ -84,6 +84,7 @@ test.each([
   ['a session that is lost before the host freezes is the trigger', 763_171, 'intact'],
   ['a slow sync long after an abort does not explain it', 262_403, 'intact'],
   ['after an orderly stop of all NameNodes, a start that fails is the trigger', 193_273, 'intact'],
+  ['a wiped JournalNode is still unformatted after a power loss', 231_393, 'intact'],
 ])('%s', async (_, seed, damage) => {
   const result = await evaluate(await recordSimulated(seed), damage);
   expect(result).toMatchObject({ isFalseAllClear: false, wrongCauses: [], inventedOffsets: 0 });
