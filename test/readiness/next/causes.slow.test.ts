@@ -206,6 +206,26 @@ test.for([
   );
 });
 
+// The lock of the killed host has not expired yet. If that host is started, the standby may still win the election.
+test.for(['net cut nn2 journalnode', 'net cut nn2 jn2,jn3', 'net cut nn2 jn1,jn2'])(
+  'after %s, a fencing command that has yet to hang is a cause',
+  async (step) => {
+    const withFence = (method) => {
+      const settings = { ...fencing(method), 'ha.zookeeper.session-timeout.ms': '30000' };
+      return after([step, 'kill m1'], settings, { profile: 'production' });
+    };
+    async function activeAfterHealing(cluster) {
+      await perform(cluster, ['heal f1']);
+      await cluster.pass(120_000);
+      return (await observe(cluster)).active;
+    }
+    const hanging = await withFence('shell(sleep infinity)');
+    expect(await hanging.check()).toMatch(/^NOT READY: no NameNode is active \([^)]+; the fencing command hangs\)/);
+    expect(await activeAfterHealing(hanging)).toBeUndefined();
+    expect(await activeAfterHealing(await withFence('shell(/bin/true)'))).toBe('nn2');
+  },
+);
+
 test.for(['disk full zk1', 'kill zk1', 'pause zk1', 'net isolate zk1'])(
   'after %s, a ZKFC that is cut off from every server needs only its link',
   async (step) => {
