@@ -64,6 +64,12 @@ export function permits(choice: ScriptChoice | undefined, script: UserScript): b
   return choice?.mode === 'run' && (choice.decidedBy === 'flag' || choice.announced.includes(scriptKey(script)));
 }
 
+/** Whether the user has agreed, by `--scripts run` or by an answer, that at least one command may leave the lab. */
+export function hasConsentToLeave(choice: ScriptChoice | undefined): boolean {
+  if (choice?.mode !== 'run' || choice.decidedBy === 'default') return false;
+  return choice.decidedBy === 'flag' || choice.announced.some((key) => /^(ssh|cluster) /.test(key));
+}
+
 /** Allows what the lab's stored decision covers. */
 export function labScripts(dir: string): ScriptPolicy {
   return (script) => permits(readScriptChoice(dir), script);
