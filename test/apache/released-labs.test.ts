@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { hdfs, releasesIn } from '../compat/apache-labs.mjs';
 import { filesOf, keysOf, releasesWith, root } from '../compat/releases.js';
-import { runLine } from '../compat/surface.mjs';
+import { runLine } from '../compat/run-line.mjs';
 
 const LIMIT = { timeout: 900_000 };
 

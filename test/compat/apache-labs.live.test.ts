@@ -6,7 +6,7 @@ import { ensureRealm } from '../../src/cluster/kerberos/realm.js';
 import { openLab } from '../../src/cluster/lab.js';
 import { APACHE_LABS, releasesIn } from './apache-labs.mjs';
 import { filesOf, keysOf, releasesWith, root } from './releases.js';
-import { runLine } from './surface.mjs';
+import { runLine } from './run-line.mjs';
 
 test.each(releasesWith('readdress'))('the readdress fault of release $name is listed', async (release) => {
   const { dir, expected } = filesOf(release, 'readdress');

@@ -1,7 +1,6 @@
 /**
- * The labs of Apache's daemons that are recorded for a release, by the name of their archive. `needs` is the option
- * that a release must have. `record` gets a function that runs a line, leaves the lab stopped in `lab`, and returns
- * what the release itself reports about it.
+ * The labs of Apache's daemons that are recorded for a release, by the name of their archive. Each recorder gets
+ * a function that runs a line, leaves the lab stopped in `lab`, and returns what the release itself reports about it.
  */
 
 const UP = 'halab up --profile fast --datanodes 1 --hadoop 3.3.6 --zookeeper 3.8.4 --timeout 600 --dir lab';
@@ -57,7 +56,7 @@ async function recordReaddress(must) {
 }
 
 export const APACHE_LABS = {
-  readdress: { needs: 'net readdress', record: recordReaddress },
-  kerberos: { needs: 'up --kerberos', record: recordKerberos },
-  upgrade: { needs: 'restart --hadoop <>', record: recordUpgrade },
+  readdress: recordReaddress,
+  kerberos: recordKerberos,
+  upgrade: recordUpgrade,
 };

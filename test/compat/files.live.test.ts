@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { readDrill } from '../../src/drill/file/read.js';
 import { halab } from '../tools/said.js';
-import { filesOf, missingFrom, releases, root, sampledReleases } from './releases.js';
-import { runLine } from './surface.mjs';
+import { filesOf, missingFrom, releases, root, sampledReleases, since } from './releases.js';
+import { runLine } from './run-line.mjs';
 
 async function jsonOf(...words) {
   const { code, out, err } = await halab(...words, '--json');
@@ -67,7 +67,7 @@ describe.each(sampledReleases)('files of release $name', (release) => {
   });
 });
 
-test.each(sampledReleases.filter(({ commands }) => commands.includes('sim --shard <>')))(
+test.each(sampledReleases.filter(since('0.2.0')))(
   'shard results of release $name, alone and together with a shard of this release',
   async (release) => {
     const { dir, expected } = filesOf(release);
@@ -80,56 +80,53 @@ test.each(sampledReleases.filter(({ commands }) => commands.includes('sim --shar
   },
 );
 
-describe.each(sampledReleases.filter(({ commands }) => commands.includes('learn')))(
-  'records of release $name',
-  (release) => {
-    /** Returns the unpacked files, and a function that runs a line among them and returns its output. */
-    function unpacked() {
-      const { dir, expected } = filesOf(release);
-      const must = async (line) => {
-        const { code, out, err } = await runLine(root, dir, line);
-        expect(code, `${line}\n${err}`).toBe(0);
-        return out;
-      };
-      return { dir, expected, must };
-    }
+describe.each(sampledReleases.filter(since('0.3.0')))('records of release $name', (release) => {
+  /** Returns the unpacked files, and a function that runs a line among them and returns its output. */
+  function unpacked() {
+    const { dir, expected } = filesOf(release);
+    const must = async (line) => {
+      const { code, out, err } = await runLine(root, dir, line);
+      expect(code, `${line}\n${err}`).toBe(0);
+      return out;
+    };
+    return { dir, expected, must };
+  }
 
-    test('a wipe deletes what the lab owns, and nothing else', async () => {
-      const { dir, expected, must } = unpacked();
-      // Only the record shows that this directory is the lab's with everything in it.
-      expect(expected.owned).toContain('m1');
-      for (const file of ['lab/m1/added.txt', 'lab/mine.txt']) writeFileSync(join(dir, file), '');
-      await must('halab down --wipe --dir lab');
-      expect(expected.owned.filter((path) => existsSync(join(dir, 'lab', path)))).toEqual([]);
-      expect(existsSync(join(dir, 'lab/mine.txt'))).toBe(true);
-    });
+  test('a wipe deletes what the lab owns, and nothing else', async () => {
+    const { dir, expected, must } = unpacked();
+    // Only the record shows that this directory is the lab's with everything in it.
+    expect(expected.owned).toContain('m1');
+    for (const file of ['lab/m1/added.txt', 'lab/mine.txt']) writeFileSync(join(dir, file), '');
+    await must('halab down --wipe --dir lab');
+    expect(expected.owned.filter((path) => existsSync(join(dir, 'lab', path)))).toEqual([]);
+    expect(existsSync(join(dir, 'lab/mine.txt'))).toBe(true);
+  });
 
-    test('the decision not to run scripts applies', async () => {
-      const { dir, expected, must } = unpacked();
-      const { line, record, marker } = expected.scripts;
-      await must(line);
-      expect(existsSync(join(dir, marker))).toBe(false);
-      rmSync(join(dir, record));
-      await must(line);
-      expect(existsSync(join(dir, marker))).toBe(true);
-    });
+  test('the decision not to run scripts applies', async () => {
+    const { dir, expected, must } = unpacked();
+    const { line, record, marker } = expected.scripts;
+    await must(line);
+    expect(existsSync(join(dir, marker))).toBe(false);
+    rmSync(join(dir, record));
+    await must(line);
+    expect(existsSync(join(dir, marker))).toBe(true);
+  });
 
-    test('the faults in force are listed', async () => {
-      const { expected, must } = unpacked();
-      const status = await must('cp in-force.json lab/faults && { halab status --dir lab --json || true; }');
-      expect(expected.faults.length).toBeGreaterThan(10);
-      expect(JSON.parse(status).faults).toMatchObject(expected.faults);
-    });
+  test('the faults in force are listed', async () => {
+    const { expected, must } = unpacked();
+    const status = await must('cp in-force.json lab/faults && { halab status --dir lab --json || true; }');
+    expect(expected.faults.length).toBeGreaterThan(10);
+    expect(JSON.parse(status).faults).toMatchObject(expected.faults);
+  });
 
-    test("the learner's progress is shown", async () => {
-      const { expected, must } = unpacked();
-      const listed = JSON.parse(await must('XDG_STATE_HOME=$PWD/learner halab learn --json'));
-      expect(listed).toEqual(expect.arrayContaining(expected.progress.map((each) => expect.objectContaining(each))));
-    });
-  },
-);
+  test("the learner's progress is shown", async () => {
+    const { expected, must } = unpacked();
+    const listed = JSON.parse(await must('XDG_STATE_HOME=$PWD/learner halab learn --json'));
+    expect(listed).toEqual(expect.arrayContaining(expected.progress.map((each) => expect.objectContaining(each))));
+  });
+});
 
-test.each(releases.filter(({ commands }) => commands.includes('kill-active --with <>')))(
+test.each(releases.filter(since('0.7.0')))(
   'a host keeps its own files of release $name, and its other files follow the originals',
   async (release) => {
     const { dir, expected } = filesOf(release);

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'vitest';
 import { filesOf, releases, root, sampledReleases } from './releases.js';
-import { runLine } from './surface.mjs';
+import { runLine } from './run-line.mjs';
 
 /** Returns the unpacked lab, without its recordings, which a wipe keeps. */
 function labOf(release, { expect, onTestFinished }) {

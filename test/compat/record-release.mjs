@@ -3,11 +3,10 @@
  *
  *     node test/compat/record-release.mjs BUILT_CHECKOUT VERSION
  *
- * It writes to releases/VERSION. interface.json lists commands, flags, programs, drill keywords, exported types, ids,
- * playground links, and what each line of calls.mjs printed. files.json.gz holds files that the release wrote or
- * shipped, and expected.json, which is what the release itself read from them. Each lab of shell-labs.mjs and
- * apache-labs.mjs has an archive of the same form. The latter need Java and Maven. Record a release once, and never
- * edit the result.
+ * It writes to releases/VERSION. texts.json has the drill keywords and the playground links. files.json.gz holds files
+ * that the release wrote or shipped, and expected.json, which is what the release itself read from them. Each lab of
+ * shell-labs.mjs and apache-labs.mjs has an archive of the same form. The latter need Java and Maven. Record a release
+ * once, and never edit the result.
  */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
@@ -16,22 +15,18 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { APACHE_LABS } from './apache-labs.mjs';
 import { pack } from './archive.mjs';
-import { CALLS } from './calls.mjs';
+import { keywordsOf } from './keywords.mjs';
 import { linksOf } from './links.mjs';
 import { recordRunbookRun } from './runbook-run.mjs';
 import { COMPOSE_LABS, CONSENT_LABS } from './shell-labs.mjs';
-import { commandsOf, idsOf, keywordsOf, programsOf, runLine, runLines, typeNamesOf } from './surface.mjs';
+import { runLine } from './run-line.mjs';
 
 const [checkout, name] = process.argv.slice(2);
 if (!/^\d+\.\d+\.\d+$/.test(name ?? '')) throw new Error('usage: node record-release.mjs BUILT_CHECKOUT VERSION');
 const root = fs.realpathSync(resolve(checkout));
 const target = fileURLToPath(new URL(`releases/${name}`, import.meta.url));
 
-const types = join(root, 'dist/types');
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'halab');
-
-/** Only fields that are present in this many runs are recorded: the others depend on timing. */
-const RUNS = 3;
 
 const TOPOLOGIES = {
   'addresses.yaml': `name: my_lab.1
@@ -89,31 +84,6 @@ async function inScratch(work) {
     await runLine(root, cwd, 'halab down --dir lab');
     fs.rmSync(cwd, { recursive: true });
   }
-}
-
-async function recordCalls() {
-  const calls = {};
-  const record = async (cwd, lines, round) => {
-    for await (const { line, code, err, lists, wrongTimes } of runLines(root, cwd, lines)) {
-      if (wrongTimes.length > 0) throw new Error(`${line}:\n${wrongTimes.join('\n')}`);
-      const isKnown = line.endsWith('# fails') ? !/unknown command '(?!no-such)|too many arg/.test(err) : code === 0;
-      const before = calls[line];
-      if (round > 0 && before?.code !== (isKnown ? code : undefined))
-        throw new Error(`not repeatable: ${line}\n${err}`);
-      if (!isKnown) {
-        if (round === 0) console.log(`not in this release (exit ${code}): ${line}`);
-        continue;
-      }
-      calls[line] = { code };
-      for (const [kind, list] of Object.entries(lists)) {
-        const kept = list.filter((item) => before === undefined || before[kind]?.includes(item));
-        if (kept.length > 0) calls[line][kind] = kept;
-      }
-    }
-  };
-  for (let round = 0; round < RUNS; round++)
-    for (const lines of Object.values(CALLS)) await inScratch((cwd) => record(cwd, lines, round));
-  return calls;
 }
 
 /** A lab that was told not to run its scripts. Without that record, a command without a terminal runs them. */
@@ -208,7 +178,7 @@ function writeArchive(cwd, archive, expected) {
   pack(cwd, join(target, `${archive}.json.gz`), { '@WORK@': cwd, '@RELEASE@': root, '@CACHE@': cache });
 }
 
-async function recordFiles(cwd, run, commands) {
+async function recordFiles(cwd, run) {
   const must = strictly(run);
   const expected = { topologies: {}, drills: {}, recordings: {}, shards: [], reads: {} };
 
@@ -233,79 +203,54 @@ async function recordFiles(cwd, run, commands) {
     expected.reads[onM1(line)] = text;
   }
   await must('halab kill-active --dir lab');
-  if (commands.includes('kill-active --with <>')) {
-    await must("halab kill-active --with 'halab net delay dn1 dn2 1ms; halab kill $HALAB_ACTIVE' --dir lab");
-    await recordOwnFiles(must, expected);
-  }
-  if (commands.includes('hold')) {
-    for (const fault of FAULTS) await must(`halab ${fault} --dir lab`);
-    expected.faults = JSON.parse(await must('halab status --dir lab --json')).faults;
-    // `down` removes this file. It remains when a lab is upgraded while it runs.
-    await must('cp lab/faults/in-force.json . && halab heal --dir lab');
-  }
+  await must("halab kill-active --with 'halab net delay dn1 dn2 1ms; halab kill $HALAB_ACTIVE' --dir lab");
+  await recordOwnFiles(must, expected);
+  for (const fault of FAULTS) await must(`halab ${fault} --dir lab`);
+  expected.faults = JSON.parse(await must('halab status --dir lab --json')).faults;
+  // `down` removes this file. It remains when a lab is upgraded while it runs.
+  await must('cp lab/faults/in-force.json . && halab heal --dir lab');
   await must('halab conf conf --dir lab && halab down --dir lab');
   if (fs.existsSync(join(cwd, 'lab/owned.json')))
     expected.owned = JSON.parse(fs.readFileSync(join(cwd, 'lab/owned.json'), 'utf8')).paths;
 
-  if (commands.includes('drill')) {
-    fs.cpSync(join(root, 'lab/drills'), join(cwd, 'drills'), { recursive: true });
-    fs.rmSync(join(cwd, 'drills/schema.json'));
-    await must('halab drill new drills/template.yaml');
-    // Its first line is the relative path of the release's schema.
-    const template = join(cwd, 'drills/template.yaml');
-    fs.writeFileSync(template, fs.readFileSync(template, 'utf8').replace(/=.*/, '=schema.json'));
-    if (commands.includes('show --drill <>')) {
-      fs.writeFileSync(join(cwd, 'storm.yaml'), STORM);
-      await must('halab drill run storm.yaml --sim --seed 1 --record --dir lab');
-      await must('halab show latest --dir lab --drill drills/replay-of-a-storm.yaml');
-    }
-    const files = fs.readdirSync(join(cwd, 'drills'), { recursive: true });
-    for (const file of files.filter((path) => path.endsWith('.yaml'))) {
-      const { steps, expectations, ...drill } = JSON.parse(await must(`halab drill show drills/${file} --json`));
-      const { name, title, lesson, profile } = drill;
-      const counts = { steps: steps.length, expectations: expectations.length };
-      expected.drills[`drills/${file}`] = { name, title, lesson, profile, ...counts };
-    }
-    await must('halab drill run drills/kill-active.yaml --sim --record --dir lab');
-    for (const { id } of JSON.parse(await must('halab runs --dir lab --json'))) {
-      const entries = await must(`halab show ${id} --dir lab --entries`);
-      expected.recordings[id] = {
-        result: JSON.parse(await must(`halab show ${id} --dir lab --json`)),
-        entriesDigest: createHash('sha256').update(entries).digest('hex'),
-      };
-    }
+  fs.cpSync(join(root, 'lab/drills'), join(cwd, 'drills'), { recursive: true });
+  fs.rmSync(join(cwd, 'drills/schema.json'));
+  await must('halab drill new drills/template.yaml');
+  // Its first line is the relative path of the release's schema.
+  const template = join(cwd, 'drills/template.yaml');
+  fs.writeFileSync(template, fs.readFileSync(template, 'utf8').replace(/=.*/, '=schema.json'));
+  fs.writeFileSync(join(cwd, 'storm.yaml'), STORM);
+  await must('halab drill run storm.yaml --sim --seed 1 --record --dir lab');
+  await must('halab show latest --dir lab --drill drills/replay-of-a-storm.yaml');
+  const files = fs.readdirSync(join(cwd, 'drills'), { recursive: true });
+  for (const file of files.filter((path) => path.endsWith('.yaml'))) {
+    const { steps, expectations, ...drill } = JSON.parse(await must(`halab drill show drills/${file} --json`));
+    const { name, title, lesson, profile } = drill;
+    const counts = { steps: steps.length, expectations: expectations.length };
+    expected.drills[`drills/${file}`] = { name, title, lesson, profile, ...counts };
   }
-  if (commands.includes('shell --scripts <>')) await recordScriptChoice(cwd, must, expected);
-  if (commands.includes('up --hadoop <>')) await recordPlans(cwd, run, expected);
-  if (commands.includes('learn')) await recordLessons(cwd, must, expected);
+  await must('halab drill run drills/kill-active.yaml --sim --record --dir lab');
+  for (const { id } of JSON.parse(await must('halab runs --dir lab --json'))) {
+    const entries = await must(`halab show ${id} --dir lab --entries`);
+    expected.recordings[id] = {
+      result: JSON.parse(await must(`halab show ${id} --dir lab --json`)),
+      entriesDigest: createHash('sha256').update(entries).digest('hex'),
+    };
+  }
+  await recordScriptChoice(cwd, must, expected);
+  await recordPlans(cwd, run, expected);
+  await recordLessons(cwd, must, expected);
   expected.runbookRun = recordRunbookRun(root, cwd);
-  if (fs.existsSync(types)) fs.cpSync(types, join(cwd, 'types'), { recursive: true });
-  if (commands.includes('sim --shard <>')) {
-    expected.shards = ['shard-0.ndjson', 'shard-1.ndjson'];
-    for (const [index, file] of expected.shards.entries())
-      await must(`halab sim --runs 4 --shard ${index}/2 --scenario qjm --json > ${file}`);
-    expected.merged = JSON.parse(await must(`halab sim merge ${expected.shards.join(' ')} --json`));
-  }
+  expected.shards = ['shard-0.ndjson', 'shard-1.ndjson'];
+  for (const [index, file] of expected.shards.entries())
+    await must(`halab sim --runs 4 --shard ${index}/2 --scenario qjm --json > ${file}`);
+  expected.merged = JSON.parse(await must(`halab sim merge ${expected.shards.join(' ')} --json`));
   writeArchive(cwd, 'files', expected);
 }
 
 fs.mkdirSync(target, { recursive: true });
-const commands = await inScratch((_cwd, run) =>
-  // Up to 0.5.0, `--help` itself lists every command.
-  commandsOf(
-    async (words) =>
-      (await run(words.length === 0 ? 'halab help --all || halab --help' : `halab ${words.join(' ')} --help`)).out,
-  ),
-);
-const schema = join(root, 'lab/drills/schema.json');
-const keywords = fs.existsSync(schema) ? keywordsOf(JSON.parse(fs.readFileSync(schema, 'utf8'))) : [];
-const ids = commands.includes('runbook') ? await idsOf((path) => import(join(root, 'dist', path))) : [];
-const links = fs.existsSync(join(root, 'dist/learn/page/scene-link.js')) ? await linksOf(root) : {};
-await inScratch((cwd, run) => recordFiles(cwd, run, commands));
-for (const [archive, { needs, record }] of Object.entries({ ...COMPOSE_LABS, ...CONSENT_LABS, ...APACHE_LABS }))
-  if (commands.includes(needs))
-    await inScratch(async (cwd, run) => writeArchive(cwd, archive, await record(strictly(run), cwd, root)));
-const typeNames = fs.existsSync(types) ? typeNamesOf(join(types, 'index.d.ts')) : [];
-const calls = await recordCalls();
-const recorded = { commands, programs: programsOf(root), keywords, types: typeNames, ids, links, calls };
-fs.writeFileSync(join(target, 'interface.json'), `${JSON.stringify(recorded, null, 1)}\n`);
+const keywords = keywordsOf(JSON.parse(fs.readFileSync(join(root, 'lab/drills/schema.json'), 'utf8')));
+fs.writeFileSync(join(target, 'texts.json'), `${JSON.stringify({ keywords, links: await linksOf(root) }, null, 1)}\n`);
+await inScratch(recordFiles);
+for (const [archive, record] of Object.entries({ ...COMPOSE_LABS, ...CONSENT_LABS, ...APACHE_LABS }))
+  await inScratch(async (cwd, run) => writeArchive(cwd, archive, await record(strictly(run), cwd, root)));

@@ -12,13 +12,19 @@ const folder = join(root, 'test/compat/releases');
 /** Oldest first. */
 export const releases = readdirSync(folder)
   .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
-  .map((name) => ({ name, ...JSON.parse(readFileSync(join(folder, name, 'interface.json'), 'utf8')) }));
+  .map((name) => ({ name, ...JSON.parse(readFileSync(join(folder, name, 'texts.json'), 'utf8')) }));
 
 /**
  * For tests that start processes for each release. The gate takes the oldest release, whose lab needs every
  * conversion, and the newest, which has every format, so that its time does not grow with their number.
  */
 export const sampledReleases = isExtended ? releases : [releases[0], releases.at(-1)];
+
+/** Selects the releases from `first` on, which introduced a kind of file. */
+export const since =
+  (first: string) =>
+  ({ name }: { name: string }): boolean =>
+    name.localeCompare(first, 'en', { numeric: true }) >= 0;
 
 const archiveOf = ({ name }, archive) => join(folder, name, `${archive}.json.gz`);
 

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { StubCluster } from '../runbook/engine/stub-cluster.js';
 import { startsIn } from '../runbook/printed.js';
-import { filesOf, releases } from './releases.js';
+import { filesOf, releases, since } from './releases.js';
 
-test.each(releases.filter(({ commands }) => commands.includes('kill-active --with <>')))(
+test.each(releases.filter(since('0.7.0')))(
   'a run of release $name is shown and left unchanged, until it is continued or abandoned',
   (release) => {
     const { dir, expected } = filesOf(release);

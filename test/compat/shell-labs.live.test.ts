@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, test } from 'vitest';
 import { filesOf, releasesWith, root } from './releases.js';
 import { COMPOSE_LABS, withStandIns } from './shell-labs.mjs';
-import { runLine } from './surface.mjs';
+import { runLine } from './run-line.mjs';
 
 function labOf(release, archive, { expect, onTestFinished }) {
   const { dir, expected } = filesOf(release, archive);

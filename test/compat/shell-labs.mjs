@@ -1,6 +1,6 @@
 /**
  * The labs of Compose projects that are recorded for a release, by the name of their archive, and a lab with the user's
- * answers about commands that leave it. Each `record` gets a function that runs a line, the directory in which it runs
+ * answers about commands that leave it. Each recorder gets a function that runs a line, the directory in which it runs
  * and the release's root. It leaves the lab stopped in `lab`, and returns what the release itself reports about it.
  */
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -78,8 +78,8 @@ async function recordConsents(must, cwd) {
 }
 
 export const COMPOSE_LABS = {
-  'compose-mounts': { needs: 'up --compose <>', record: recordMounts },
-  'compose-variables': { needs: 'up --compose <>', record: recordVariables },
+  'compose-mounts': recordMounts,
+  'compose-variables': recordVariables,
 };
 
-export const CONSENT_LABS = { consents: { needs: 'up --compose <>', record: recordConsents } };
+export const CONSENT_LABS = { consents: recordConsents };

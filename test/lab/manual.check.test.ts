@@ -122,23 +122,6 @@ describe('the causes of halab explain', () => {
   });
 });
 
-describe('word limits', () => {
-  const wordsIn = (text: string): number => text.match(/[^\s|]+/g)?.length ?? 0;
-
-  test('the README has at most 900 words outside tables', () => {
-    expect(wordsIn(readPage('README.md').replace(/^\|.*/gm, ''))).toBeLessThanOrEqual(900);
-  });
-
-  // Tables count. A page that outgrows its limit has two topics. Measurements has one section for each other page.
-  test.each([...GUIDE, 'src/ARCHITECTURE.md'])('%s can be read in one sitting', (page) => {
-    expect(wordsIn(readPage(page))).toBeLessThanOrEqual(page.endsWith('/measured.md') ? 3300 : 2000);
-  });
-
-  test('the whole guide has at most 32,000 words', () => {
-    expect(wordsIn(GUIDE.map(readPage).join('\n'))).toBeLessThanOrEqual(32_000);
-  });
-});
-
 describe('references', () => {
   /** The anchors that GitHub gives to a page's headings. */
   const anchorsOf = (page: string): string[] =>

@@ -8,7 +8,7 @@ export const VARIATIONS = {
   'api/start-lab.live': ['api/shapes.live'],
   'examples/vitest.live': ['examples/examples.live'],
   'cli/drill.live': ['api/drill-start.live', 'cli/drill-existing.live'],
-  'compat/calls.live': ['cli/run-drills.live', 'cli/completion-shells.live', 'apache/client-drills'],
+  'cli/every-command.live': ['cli/run-drills.live', 'cli/completion-shells.live', 'apache/client-drills'],
   'cli/one-lab.live': [
     'cli/default-lab.live',
     'cluster/bad-input.live',
@@ -29,7 +29,7 @@ export const VARIATIONS = {
     'apache/holds',
     'apache/partition',
   ],
-  'cluster/generated-repositories/intent.live': ['cluster/generated-repositories/released.live'],
+  'cluster/generated-repositories/intent.live': ['cluster/generated-repositories/older-labs.live'],
   'cluster/signals.live': ['apache/signals'],
   'readiness/next/wiring.live': ['cluster/closed-acls.live', 'cluster/damaged.live', 'cluster/exit-cause.live'],
   'sim/hostile/frames.slow': ['cluster/hostile.live'],

@@ -16,7 +16,7 @@ const RELEASES = [
   'test/apache/{bugs,older-releases,release-defaults}.test.ts',
   'test/apache/upgrade-{downgrade,prepared,rollback,runbook,runbook-newest}.test.ts',
   'test/runbook/generated/released.live.test.ts',
-  'test/cluster/generated-repositories/released.live.test.ts',
+  'test/cluster/generated-repositories/older-labs.live.test.ts',
 ];
 
 /** A worker runs one test at a time, also if a file asks for concurrent tests. */

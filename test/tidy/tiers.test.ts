@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, matchesGlob } from 'node:path';
 import { expect, test } from 'vitest';
 import { program } from '../../src/cli/program.js';
+import { LINES } from '../cli/every-command.js';
 import { CASES } from '../commands/cases.js';
-import { CALLS } from '../compat/calls.mjs';
 import { isInGate, OUTSIDE_GATE, testFile, VARIATIONS } from '../setup/gate.js';
 import { TIERS } from '../setup/tiers.js';
 import { root, tests } from './sources.js';
@@ -47,14 +47,12 @@ test('the gate runs every command with success', () => {
     commands.flatMap((each) =>
       (each.commands.length > 0 ? names(each) : ['']).map((rest) => `${each.name()} ${rest}`.trim()),
     );
-  const lines = Object.values(CALLS)
-    .flat()
-    .filter((line) => !line.endsWith('# fails'));
-  const isRecorded = (name) => lines.some((line) => `${line} `.includes(`halab ${name} `));
-  const others = names(program()).filter((name) => !isRecorded(name) && CASES[name]?.good === undefined);
+  const lines = Object.values(LINES).flat();
+  const isListed = (name) => lines.some((line) => `${line} `.includes(`halab ${name} `));
+  const others = names(program()).filter((name) => !isListed(name) && CASES[name]?.good === undefined);
   expect(others.sort()).toEqual(Object.keys(ELSEWHERE));
   for (const [name, text] of [
-    ['compat/calls.live', 'CALLS'],
+    ['cli/every-command.live', 'LINES'],
     ['commands/live-and-simulated.live', 'CASES'],
     ...Object.values(ELSEWHERE),
   ])

@@ -42,11 +42,10 @@ const filesWith = (text: string, dir: string): string[] =>
     return entry.isFile() && readFileSync(path).includes(text) ? [path] : [];
   });
 
-/** Runs `halab up ARGS` in `cwd`, with the code that is compiled in `checkout`. */
-export async function open(cwd: string, args: readonly string[], checkout = root): Promise<Outcome> {
-  const load = (...names: string[]) =>
-    import(names.map((name) => join(checkout, 'dist', `${name}.js`)).find(existsSync));
-  const { openOrMakeLab } = await load('cluster/open-or-make', 'cluster/lab');
+/** Runs `halab up ARGS` in `cwd`. */
+export async function open(cwd: string, args: readonly string[]): Promise<Outcome> {
+  const load = (name: string) => import(join(root, 'dist', `${name}.js`));
+  const { openOrMakeLab } = await load('cluster/open-or-make');
   const { mapOfPlan } = await load('cluster/plan/plan');
   const { zooFileOf } = await load('cluster/process/environment');
   const { release } = await load('cluster/plan/reservation');
