@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { moveToTrash } from '../../src/tools/hosts/trash.js';
+import { moveToTrash } from '../../src/cluster/directory/trash.js';
 
 const platform = Object.getOwnPropertyDescriptor(process, 'platform');
 let home: string;

@@ -9,7 +9,7 @@ import { shellWord } from '../../base/shell-word.js';
 import { staysInside } from '../../cluster/directory/ownership.js';
 import { recordOutside } from '../../cluster/state/outside-record.js';
 import { notice, print } from '../shared/terminal.js';
-import { moveToTrash, STICKY } from './trash.js';
+import { moveToTrash, STICKY } from '../../cluster/directory/trash.js';
 
 /** lab/host/trash.bash calls this with the machine's rm in front. */
 export function main([file = '', ...argv]: readonly string[]): void {

@@ -7,9 +7,9 @@ import * as fs from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
-import { staysInside } from '../../cluster/directory/ownership.js';
-import { parentsOf } from '../../cluster/paths/parents.js';
-import { isPresent } from '../../cluster/state/is-present.js';
+import { staysInside } from './ownership.js';
+import { parentsOf } from '../paths/parents.js';
+import { isPresent } from '../state/is-present.js';
 
 /** The mode bit of temporary directories. */
 export const STICKY = 0o1000;
