@@ -4,12 +4,14 @@
 
 const root = __dirname.slice(0, -'/lab'.length);
 
-/** The range is `>=MAJOR.0.0`. */
-const OLDEST = Number(require('../package.json').engines.node.match(/\d+/)[0]);
+/** The range is `>=MAJOR.MINOR.0`. */
+const OLDEST = require('../package.json').engines.node.match(/\d+\.\d+/)[0];
 
 /** Returns the message and the remedy for an unsupported version, and otherwise undefined. */
 function nodeProblem(version = process.versions.node) {
-  if (Number.parseInt(version, 10) >= OLDEST) return undefined;
+  const [major, minor] = version.split('.').map(Number);
+  const [oldestMajor, oldestMinor] = OLDEST.split('.').map(Number);
+  if (major > oldestMajor || (major === oldestMajor && minor >= oldestMinor)) return undefined;
   return { message: `Node ${version} is not supported`, remedy: `Install Node ${OLDEST} or later: https://nodejs.org` };
 }
 

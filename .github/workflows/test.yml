@@ -28,7 +28,7 @@ jobs:
         checks: [true]
         # The oldest release on which a clone works. The tools of the checks need not support it.
         include:
-          - {node: 26.0.0, checks: false}
+          - {node: 26.9.0, checks: false}
     steps:
       - uses: actions/checkout@v7
         with:

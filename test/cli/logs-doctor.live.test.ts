@@ -45,7 +45,7 @@ test('logs -f prints appended lines and new files once each, until it is interru
 });
 
 const healthy: Machine = {
-  node: '26.0.0',
+  node: '26.9.0',
   loopback: 'all',
   openFiles: 1024,
   labs: [],

@@ -9,9 +9,9 @@ import { nodeProblem } from '../../lab/node-version.cjs';
 
 const root = join(import.meta.dirname, '../..');
 
-test('versions before 26 are not supported', () => {
-  const versions = ['8.17.0', '20.19.0', '24.1.0', '25.9.0', '26.0.0', '27.1.0', '100.0.0'];
-  expect(versions.filter((version) => nodeProblem(version) === undefined)).toEqual(['26.0.0', '27.1.0', '100.0.0']);
+test('versions before 26.9 are not supported', () => {
+  const versions = ['8.17.0', '20.19.0', '24.1.0', '25.9.0', '26.8.2', '26.9.0', '26.10.0', '27.1.0'];
+  expect(versions.filter((version) => nodeProblem(version) === undefined)).toEqual(['26.9.0', '26.10.0', '27.1.0']);
 });
 
 test.each(['README.md', 'CONTRIBUTING.md'])('%s states the same versions', (page) => {
