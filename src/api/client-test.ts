@@ -227,6 +227,7 @@ async function runOne(
       effects,
       drill: result,
     }),
+    ...(result?.notTested && { notTested: result.notTested }),
     ...(result?.outside && { outside: result.outside }),
     startedAtMs,
     durationMs: Date.now() - startedAtMs,

@@ -9,6 +9,8 @@ import { logFile } from '../cluster/state/state-dir.js';
 import { LineTail } from '../host/live/line-tail.js';
 import { waitForWritable } from '../cluster/writable.js';
 import { waitForReadiness } from '../readiness/wait.js';
+import { stubGaps } from '../base/not-tested.js';
+import { CONFIGURED_KINDS } from '../base/user-script.js';
 import type { RehearsalGaps } from '../report/not-rehearsed.js';
 import { checkArguments, type Signature } from './arguments.js';
 import { endpointsOf } from './client-environment.js';
@@ -103,7 +105,8 @@ export function runningLab(owned: PrivateLab, { env, warnings, gaps, signal }: F
     check: async ({ wait = 0, nameservice, signal: other } = {}) => {
       const limits = { limitMs: millisecondsOf(wait, 'wait'), signal: orStopped(other) };
       const polled = openLiveArena(lab, { nameservice, polls: true });
-      return { ...(await waitForReadiness(polled, limits).finally(polled.close)), ...gaps };
+      const readiness = await waitForReadiness(polled, limits).finally(polled.close);
+      return { ...readiness, ...gaps, ...stubGaps((await polled.stubbedScripts?.(CONFIGURED_KINDS)) ?? []) };
     },
     logs: async (target) => {
       const roles = await arena.resolve(namesOf(target));

@@ -1,6 +1,7 @@
 /** The types of the public API for live labs. lab/guide/api.md is the manual. */
 import type { StampedEvent } from '../base/events.js';
 import type { Fault, FaultInForce, HeldState } from '../base/fault.js';
+import type { StubGaps } from '../base/not-tested.js';
 import type { ScriptMode } from '../base/user-script.js';
 import type { FixedEndpoints, RuntimeOptions, Settings, Shape } from '../cluster/plan/shape.js';
 import type { LabStatus } from '../cluster/status.js';
@@ -196,7 +197,7 @@ export interface RunningLab extends RehearsalGaps, AsyncDisposable {
   killActive(options?: KillActiveOptions): Promise<KillActiveResult>;
   status(): Promise<LabStatus>;
   /** Whether HDFS would come back if the active NameNode died now, as `halab check`. Resolves whatever the verdict. */
-  check(options?: CheckOptions): Promise<Readiness & RehearsalGaps>;
+  check(options?: CheckOptions): Promise<Readiness & RehearsalGaps & StubGaps>;
   /** Events in time order, until the lab stops or the signal aborts. */
   events(options?: EventOptions): AsyncGenerator<StampedEvent, void, void>;
   /** The last 16 MiB of the log of one process, or of several in turn. */

@@ -11,6 +11,8 @@ import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
 import type { StampedEvent, StampedTrace } from '../base/events.js';
 import type { Fault, FaultInForce, Party } from '../base/fault.js';
 import type { Configuration } from '../config/hadoop/contract.js';
+import type { NotTested } from '../base/not-tested.js';
+import type { UserScript } from '../base/user-script.js';
 import type { Clock, Host } from '../host/host.js';
 import type { RoleSignal } from '../host/role-signals.js';
 import type { ClusterState } from '../observe/cluster-state.js';
@@ -96,6 +98,8 @@ export interface Arena {
   readonly map: ClusterMap;
   /** The cluster's Hadoop settings, with its profile and overrides. Faults work even if these cannot be read. */
   configuration(): Promise<Configuration>;
+  /** The configuration's scripts of these kinds that a live lab replaces with stubs. */
+  stubbedScripts?(kinds: readonly UserScript['kind'][]): Promise<readonly NotTested[]>;
   /** The arena's time: virtual in the simulator. Nobody in a drill uses any other. */
   readonly clock: Clock;
   /** A Host outside all hosts of the cluster, for a workload or a look: `client-1`. The same id, the same Host. */

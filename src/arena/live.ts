@@ -106,6 +106,7 @@ export function openLiveArena(
       const options = { profile: current.plan.profile, inLab: true, env: lab.env, scripts: labScripts(lab.dir) };
       return (await import('../cluster/plan/hadoop-conf.js')).readHadoop(hadoopDirOf(current, firstHost), options);
     },
+    stubbedScripts: async (kinds) => (await import('../cluster/stubbed-scripts.js')).stubbedScripts(whole, kinds),
     client: (id) => clientHost(lab, id),
     observe,
     isRunning: (id) => isRunning(lab, id),

@@ -3,6 +3,7 @@
  * bash; `ssh`, as sshfence calls it, is a connection to a simulated sshd on the target's machine, so that it meets cut
  * links, dark hosts and refused ports as everybody does.
  */
+import { shownCommand } from '../base/shown/command.js';
 import { modelCommand } from '../base/trivial-command.js';
 import type { Host } from '../host/host.js';
 import type { Command, CommandResult, Machine, RunCommand } from '../host/sim/index.js';
@@ -27,6 +28,7 @@ export function simulatedFencing(options: FencingOptions = {}): RunCommand {
   return (command, _by, host) => {
     if (command.file === 'ssh') return ssh(command.args, host);
     return shell(command, options, (text) => {
+      host.emit({ type: 'OutsideCommand', command: `fence command ${shownCommand(text)}`, outcome: 'stubbed' });
       if (!told.has(text)) options.onUnknown?.(text);
       told.add(text);
     });

@@ -2,11 +2,10 @@
 
 export interface UserScript {
   /**
-   * `ssh` is any command that leaves the lab, and `cluster` one that names a host of the user's files. `own-ssh` is a
-   * script named ssh, which is given the lab's host names and may pass them to the real program. `own-script` is
-   * the same for docker, scp and the other programs that can leave the lab.
+   * `ssh` is any command that leaves the lab. `own-ssh` is a script named ssh, which is given the lab's host names and
+   * may pass them to the real program. `own-script` is the same for docker, scp and the other programs that can leave.
    */
-  readonly kind: 'env-file' | 'fence' | 'topology' | 'ssh' | 'cluster' | 'own-ssh' | 'own-script';
+  readonly kind: 'env-file' | 'fence' | 'topology' | 'ssh' | 'own-ssh' | 'own-script';
   /** The command line or the path. Together with `kind` it identifies the script. */
   readonly command: string;
   /** Where the configuration names it, as file and line. */
@@ -15,8 +14,8 @@ export interface UserScript {
   readonly unevaluated?: readonly SourceLine[];
 }
 
-/** Whether it may reach the real cluster, so that the default for an unattended run does not cover it. */
-export const needsConsent = ({ kind }: UserScript): boolean => kind === 'cluster' || kind.startsWith('own-');
+/** The kinds that a configuration names. */
+export const CONFIGURED_KINDS = ['env-file', 'fence', 'topology'] as const;
 
 export interface SourceLine {
   readonly line: number;

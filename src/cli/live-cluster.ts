@@ -1,6 +1,7 @@
 /** The selected lab, as the shared commands use it. Each part is loaded only by the command that needs it. */
 import { openLiveArena, type LiveArena } from '../arena/live.js';
 import { reviewScripts } from '../cluster/lab.js';
+import { updateChoice } from '../cluster/script-review.js';
 import { labCommand } from '../cluster/state/lab-command.js';
 import { stateDir } from '../cluster/state/state-dir.js';
 import type { Cluster, SharedOptions, Use } from '../commands/context.js';
@@ -27,6 +28,7 @@ export function liveCluster(options: SharedOptions, use: Use = {}): Cluster & { 
       });
     },
     reviewScripts: () => reviewScripts(lab, consentOf()),
+    chooseScripts: (scripts) => updateChoice(lab.dir, [], consentOf({ scripts })),
     reviewFiles: async () => (await import('../predict/not-rehearsed.js')).reviewFiles(lab),
     killActive: async (rounds) =>
       (await import('./commands/kill-active.js')).killActive(lab, { ...rounds, ns: use.nameservice }, options),

@@ -5,11 +5,11 @@ import { readOwnHadoop, unlessInvalid } from './host-conf/describe-host.js';
 import { ownFilesAt } from './host-conf/own-files.js';
 import { envOf, type Lab } from './plan/plan.js';
 import { confPlace } from './process/environment.js';
-import { decide, scriptsIn, type Consent } from './script-review.js';
-import { readScriptChoice, saveScriptChoice, scriptKey } from './state/script-choice.js';
+import { scriptsIn, updateChoice, type Consent } from './script-review.js';
+import { scriptKey } from './state/script-choice.js';
 import { confCopyDir } from './state/state-dir.js';
 
-export async function reviewHostScripts(lab: Lab, consent: Consent): Promise<void> {
+export async function hostScripts(lab: Lab): Promise<readonly UserScript[]> {
   const found = new Map<string, UserScript>();
   const collect: ScriptPolicy = (script) => {
     found.set(scriptKey(script), script);
@@ -22,8 +22,9 @@ export async function reviewHostScripts(lab: Lab, consent: Consent): Promise<voi
     const envDir = lab.plan.byHand ? confCopyDir(place) : ownFilesAt(place)?.envDir;
     if (envDir !== undefined) await zooEnvironment(envOf(lab), envDir, collect).catch(unlessInvalid);
   }
-  if (found.size === 0) return;
-  const stored = readScriptChoice(lab.dir);
-  const choice = await decide(stored, [...found.values()], { ...consent, repeats: false });
-  if (choice !== undefined && choice !== stored) saveScriptChoice(lab.dir, choice);
+  return [...found.values()];
+}
+
+export async function reviewHostScripts(lab: Lab, consent: Consent): Promise<void> {
+  await updateChoice(lab.dir, await hostScripts(lab), { ...consent, repeats: false });
 }

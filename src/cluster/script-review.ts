@@ -1,12 +1,13 @@
 /** Finds the scripts in a user's configuration before a live lab runs any, and obtains a decision about them. */
 import { LabError } from '../base/errors.js';
 import { modelCommand } from '../base/trivial-command.js';
-import { needsConsent, type ScriptMode, type UserScript } from '../base/user-script.js';
+import type { ScriptMode, UserScript } from '../base/user-script.js';
 import { unevaluatedWarnings } from '../config/env-files.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import { parseFencingMethods, type FencingMethod } from '../zkfc/fencing/methods.js';
 import { draftPlan, type Drafted, type DraftOverrides } from './plan/draft.js';
 import {
+  hasDeclined,
   permits,
   readScriptChoice,
   saveScriptChoice,
@@ -38,21 +39,21 @@ export async function decide(
   const { mode, ask, warn, repeats = false } = consent;
   const known = before?.announced ?? [];
   const fresh = scripts.filter((script) => !known.includes(scriptKey(script)));
-  const choose = (chosen: ScriptMode, decidedBy: ScriptChoice['decidedBy'], covered = fresh): ScriptChoice => ({
-    mode: chosen,
-    decidedBy,
-    announced: [...known, ...covered.map(scriptKey)],
-  });
-  const isFinal = before?.mode === 'stub' || before?.decidedBy === 'flag';
+  const announced = [...known, ...fresh.map(scriptKey)];
+  const isUndecided = before === undefined || before.decidedBy === 'default';
   let choice = before;
-  if (mode !== undefined) choice = choose(mode, 'flag');
+  if (mode !== undefined) choice = { mode, decidedBy: 'flag', announced };
   else if (scripts.length === 0) return before;
-  else if (isFinal) choice = fresh.length === 0 ? before : choose(before.mode, before.decidedBy);
-  else if (fresh.length > 0 || (before?.decidedBy === 'default' && ask !== undefined)) {
-    if (ask !== undefined) return choose(await ask(scripts), 'answer');
-    const covered = fresh.filter((script) => !needsConsent(script));
-    if (covered.length > 0) choice = choose('run', 'default', covered);
-  }
+  else if (hasDeclined(before) || before?.decidedBy === 'flag')
+    choice = before && fresh.length > 0 ? { ...before, announced } : before;
+  else if (ask !== undefined && (isUndecided || fresh.length > 0))
+    // A script that was only reported as stubbed is not part of the answer.
+    return {
+      mode: await ask(scripts),
+      decidedBy: 'answer',
+      announced: isUndecided ? scripts.map(scriptKey) : announced,
+    };
+  else if (isUndecided && fresh.length > 0) choice = { mode: 'stub', decidedBy: 'default', announced };
   for (const script of repeats ? scripts : fresh)
     warn(permits(choice, script) ? runsText(script) : `${scriptText(script)} is stubbed; --scripts run runs it`);
   return choice;

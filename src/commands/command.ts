@@ -187,7 +187,7 @@ export class HalabCommand extends Command {
 
   scriptsOption(): this {
     const description =
-      'Run or stub your fencing, topology and *-env.sh scripts (default: ask; run without a terminal)';
+      'Run or stub your scripts, and commands that leave the lab (default: ask; stub without a terminal)';
     return this.addOption(new Option('--scripts <mode>', description).choices(SCRIPT_MODES));
   }
 

@@ -1,5 +1,6 @@
 /** What a shared command needs from the program that runs it: the CLI, or a simulation in Node or a browser. */
 import type { Arena } from '../arena/arena.js';
+import type { ScriptMode } from '../base/user-script.js';
 import type { LabStatus } from '../cluster/status.js';
 import type { Rounds, RoundsOptions } from '../drill/kill-active/rounds.js';
 import type { ClusterState } from '../observe/cluster-state.js';
@@ -31,6 +32,8 @@ export interface Cluster {
   statusText(status: LabStatus, readiness: Readiness): Promise<string>;
   /** Called before roles are started, which may run the user's scripts. */
   reviewScripts(): Promise<unknown>;
+  /** Stores the value of `--scripts` in a live lab. */
+  chooseScripts?(mode: ScriptMode): Promise<unknown>;
   /** Finds the errors in a live lab's files that the lab does not reproduce. */
   reviewFiles?(): Promise<FileReview>;
   killActive(

@@ -45,6 +45,7 @@ const VERDICT: Readonly<Record<NonNullable<DrillView['verdict']>, { readonly tex
   passed: { text: 'PASSED', style: 'good' },
   failed: { text: 'FAILED', style: 'bad' },
   broken: { text: 'could not be run', style: 'bad' },
+  inconclusive: { text: 'INCONCLUSIVE', style: 'wait' },
   gone: { text: 'interrupted', style: 'bad' },
 };
 

@@ -1,5 +1,6 @@
 /** What has come of many runs of one drill. Of their results it keeps one: the first that failed. */
 import { durationText } from '../base/duration.js';
+import { notTestedLines, stubGaps, type NotTested } from '../base/not-tested.js';
 import { outsideLines, type OutsideCommand } from '../report/outside.js';
 import type { RunResult } from '../report/result.js';
 import { plural } from '../report/words.js';
@@ -14,6 +15,7 @@ export class Tally {
   #openOutages = 0;
   #notChecked = 0;
   readonly #outside: OutsideCommand[] = [];
+  #notTested: readonly NotTested[] = [];
   readonly #outagesMs: number[] = [];
 
   constructor(drill: string) {
@@ -24,6 +26,7 @@ export class Tally {
     const { mode, client, verdict, seed = 0 } = result;
     this.runs++;
     this.#outside.push(...(result.outside ?? []));
+    this.#notTested = stubGaps([...this.#notTested, ...(result.notTested ?? [])]).notTested ?? [];
     this.#notChecked += result.notChecked?.filter(({ of }) => of === 'expectation').length ?? 0;
     if (mode === 'sim') this.#kind = 'simulated';
     if (client?.outageOpen === true) this.#openOutages++;
@@ -48,6 +51,7 @@ export class Tally {
         : `${this.failed} failed; to repeat the first failure: ${this.first.repeat}`;
     const skipped = this.#notChecked === 0 ? '' : `; ${plural(this.#notChecked, 'expectation')} not checked`;
     const runs = `${this.runs} ${this.#kind} ${this.runs === 1 ? 'run' : 'runs'}`;
-    return [`${this.drill}: ${runs}, ${verdict}${spread}${open}${skipped}`, ...outsideLines(this.#outside)].join('; ');
+    const gaps = [...outsideLines(this.#outside), ...notTestedLines(this.#notTested)];
+    return [`${this.drill}: ${runs}, ${verdict}${spread}${open}${skipped}`, ...gaps].join('; ');
   }
 }

@@ -41,7 +41,7 @@ export interface RunMeta {
 /** What a recorder must know of how a run ended; the rest is its maker's. */
 export interface RunSummary {
   readonly id: string;
-  readonly verdict: 'passed' | 'failed' | 'broken';
+  readonly verdict: 'passed' | 'failed' | 'broken' | 'inconclusive';
   readonly interrupted?: true;
   readonly durationMs: number;
   readonly client: { readonly longestOutageMs: number; readonly outageOpen?: boolean } | undefined;

@@ -3,7 +3,8 @@ import { durationText } from '../base/duration.js';
 import { shellWord } from '../base/shell-word.js';
 import { table } from '../tools/shared/terminal.js';
 import type { ClientDrillResult, ClientTestResult, FailedRun, MetStep } from './client-test.js';
-import { type Case, suitesXml } from './junit.js';
+import { type Case, stubCases, suitesXml } from './junit.js';
+import { notTestedLines, stubGaps } from '../base/not-tested.js';
 import { outsideLines } from './outside.js';
 
 /** The outcome, and how it compares with `--expect-fail`. */
@@ -26,7 +27,10 @@ export function clientTestText({ drills, skipped, excluded, notRun = [] }: Clien
   const survived = drills.filter(({ outcome }) => outcome === 'survived').length;
   const total = drills.length + skipped.length + notRun.length;
   const summary = `The command survived ${survived} of ${total} drill${total === 1 ? '' : 's'}.`;
-  const outside = outsideLines(drills.flatMap((each) => each.outside ?? []));
+  const outside = [
+    ...notTestedLines(drills.flatMap((each) => each.notTested ?? [])),
+    ...outsideLines(drills.flatMap((each) => each.outside ?? [])),
+  ];
   const reasons = notRun.map(({ drill, reason }) => `${drill} was not run: ${reason}.`);
   return [...details, table(rows), '', summary, ...outside, ...reasons, ...expectationLines(drills)].join('\n');
 }
@@ -79,6 +83,7 @@ export function clientTestXml(result: ClientTestResult): string {
       ],
       cases: [
         ...drills.map(caseOf),
+        ...stubCases(stubGaps(drills.flatMap((each) => each.notTested ?? [])), 0),
         ...skipped.map((name) => ({ name, atMs: 0, skipped: true })),
         ...excluded.map((name) => ({ name, atMs: 0, skipped: true, reason: 'Left out by --skip.' })),
         ...notRun.map(({ drill: name, reason }) => ({ name, atMs: 0, skipped: true, reason: `Not run: ${reason}.` })),

@@ -62,6 +62,7 @@ export interface ClientDrillResult {
   /** Reasons to doubt that the drill tested what it describes. */
   readonly warnings: readonly string[];
   readonly outside?: RunResult['outside'];
+  readonly notTested?: RunResult['notTested'];
   readonly startedAtMs: number;
   readonly durationMs: number;
   /** Whether `--expect-fail` names the drill. It does not change `outcome`. */

@@ -5,10 +5,11 @@
  * testcase*, system-out, system-err; a testcase has name, classname, time and at most one of failure, error, skipped;
  * counts agree with what is there; only characters that XML 1.0 allows.
  */
+import { notTestedLines, type StubGaps } from '../base/not-tested.js';
 import { xmlText } from '../base/xml-text.js';
 import type { ReportedRun } from './recorded.js';
 import { phasesOf } from './words.js';
-import { ENDED_EARLY, isWatch, lossCauseTexts, lostText, remarks, verdictWord } from './outcome.js';
+import { ENDED_EARLY, INCONCLUSIVE, isWatch, lossCauseTexts, lostText, remarks, verdictWord } from './outcome.js';
 import type { ClientView } from './result.js';
 
 export interface Case {
@@ -84,6 +85,9 @@ function suite(result: Suite): { text: string; tests: number; failures: number; 
   return { text: lines.map((line) => `  ${line}`).join('\n'), tests: cases.length, failures, errors };
 }
 
+export const stubCases = ({ notTested = [] }: StubGaps, atMs: number): readonly Case[] =>
+  notTested.map((each) => ({ name: each.what, atMs, skipped: true, reason: notTestedLines([each]).join() }));
+
 /** A run always has a case: one that was broken before anything was expected, too. */
 function casesOf(run: ReportedRun): readonly Case[] {
   const { expectations, violations, verdict, error, durationMs, state, client, steps } = run;
@@ -101,6 +105,7 @@ function casesOf(run: ReportedRun): readonly Case[] {
       skipped: true,
       reason: `not checked: ${reason}`,
     })),
+    ...stubCases(run, durationMs),
     ...violations.map(({ check, atMs, message }) => ({
       name: `invariant ${check}`,
       atMs,
@@ -126,6 +131,10 @@ function casesOf(run: ReportedRun): readonly Case[] {
   if (verdict === 'failed' && cases.every(({ fault }) => fault === undefined)) {
     const fault = { element: 'failure', type: 'step', message: ENDED_EARLY } as const;
     cases.push({ name: 'the drill completes', atMs: durationMs, fault });
+  }
+  if (verdict === 'inconclusive') {
+    const fault = { element: 'error', type: verdict, message: INCONCLUSIVE } as const;
+    cases.push({ name: 'every expectation is checked', atMs: durationMs, fault });
   }
   if (verdict === 'broken') {
     const message = error ?? 'the drill could not be completed';

@@ -25,6 +25,7 @@ const MARKS = {
   passed: '✅ passed',
   failed: '❌ failed',
   broken: '⚠️ broken',
+  inconclusive: '⚠️ inconclusive',
   running: '⏳ running',
   unfinished: '⚠️ unfinished',
   watched: 'watched',

@@ -1,5 +1,6 @@
 /** The words for a run's verdict, outage and writes. Every output uses them, so that none claims more than another. */
 import { durationText } from '../base/duration.js';
+import { notTestedLines } from '../base/not-tested.js';
 import type { RunMeta } from '../recorder/run-file.js';
 import { outsideLines } from './outside.js';
 import type { ClientView, NotChecked, RunResult, SafeModePeriod, WriteCounts } from './result.js';
@@ -84,9 +85,9 @@ export function lossCauseTexts({ lossCause, client }: RunResult): readonly strin
 
 export const ENDED_EARLY = 'the run ended before its last step';
 
-/** What made a run fail or break, such as `2 writes lost`. Empty only if it passed. */
+/** What made a run fail or break, such as `2 writes lost`. Empty only if nothing failed. */
 export function failureReasons({ verdict, steps, expectations, violations, client }: RunResult): readonly string[] {
-  if (verdict === 'passed') return [];
+  if (verdict === 'passed' || verdict === 'inconclusive') return [];
   const counted = (count: number, what: string, how: string): string[] =>
     count === 0 ? [] : [`${plural(count, what)} ${how}`];
   const failed = expectations.filter(({ held }) => !held).length;
@@ -99,9 +100,13 @@ export function failureReasons({ verdict, steps, expectations, violations, clien
   return reasons.length > 0 ? reasons : [verdict === 'failed' ? ENDED_EARLY : 'the run was not completed'];
 }
 
-/** One sentence for the top of a report; undefined unless the run failed. */
-export const failureText = (result: RunResult): string | undefined =>
-  result.verdict === 'failed' ? `Failed: ${failureReasons(result).join(', ')}.` : undefined;
+export const INCONCLUSIVE = 'Nothing failed, but an expectation could not be checked.';
+
+/** One sentence for the top of a report; undefined unless the run failed or is inconclusive. */
+export function failureText(result: RunResult): string | undefined {
+  if (result.verdict === 'inconclusive') return INCONCLUSIVE;
+  return result.verdict === 'failed' ? `Failed: ${failureReasons(result).join(', ')}.` : undefined;
+}
 
 /** The number of lost writes; undefined if they were not read back. */
 export function lostCount({ readBack, lostCount: count, lost }: ClientView): number | undefined {
@@ -147,6 +152,7 @@ export function remarks(result: RunResult): readonly string[] {
   const { client, safeMode = [] } = result;
   const zooKeeper = client && zooKeeperText(client);
   return [
+    ...notTestedLines(result.notTested),
     ...lossCauseTexts(result),
     openOutageText(result),
     uncountedText(result),

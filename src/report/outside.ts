@@ -1,5 +1,6 @@
 /** What left the lab during a run or was kept from it, in every kind of report. */
 import type { LabEvent } from '../base/events.js';
+import { STUB_REMEDIES, type NotTested } from '../base/not-tested.js';
 import { OUTSIDE_LABELS, type OutsideOutcome } from '../base/user-script.js';
 
 export interface OutsideCommand {
@@ -19,6 +20,11 @@ export function sumOutside(commands: readonly OutsideCommand[]): readonly Outsid
 
 export const outsideIn = (events: readonly LabEvent[]): readonly OutsideCommand[] =>
   sumOutside(events.filter((event) => event.type === 'OutsideCommand').map((event) => ({ ...event, count: 1 })));
+
+export const stubbedIn = (commands: readonly OutsideCommand[], mode: 'live' | 'sim'): readonly NotTested[] =>
+  commands
+    .filter(({ outcome }) => outcome === 'stubbed')
+    .map(({ command }) => ({ what: command, remedy: STUB_REMEDIES[mode === 'sim' ? 'simulated' : 'repeat'] }));
 
 export const outsideFacts = (
   commands: readonly OutsideCommand[] = [],

@@ -3,6 +3,7 @@
  * beside its entries, what reports are made of.
  */
 import type { RunMeta } from '../recorder/run-file.js';
+import type { StubGaps } from '../base/not-tested.js';
 import type { Violation } from '../checks/check.js';
 import type { AllDown, RoleEffect } from '../account/effects.js';
 import type { Failover } from '../account/failover.js';
@@ -121,12 +122,15 @@ export interface TestedCommand {
   readonly backgroundKilled?: boolean;
 }
 
-export interface RunResult extends RunMeta {
+export interface RunResult extends RunMeta, StubGaps {
   /** As its recording is called; of one that is not recorded: drill and seed. */
   readonly id: string;
   readonly durationMs: number;
-  /** `failed`: an expectation or a promise did not hold. `broken`: the drill could not be carried out. */
-  readonly verdict: 'passed' | 'failed' | 'broken';
+  /**
+   * `failed`: an expectation or a promise did not hold. `broken`: the drill could not be carried out. `inconclusive`:
+   * nothing failed, but an expectation could not be checked.
+   */
+  readonly verdict: 'passed' | 'failed' | 'broken' | 'inconclusive';
   /** Why it is broken. */
   readonly error?: string;
   /** It is broken because the user interrupted it. */

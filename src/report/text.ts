@@ -1,5 +1,6 @@
 /** A run as text for a terminal: the verdict and the outage, what failed, a bar per phase, then the details. */
 import { durationText } from '../base/duration.js';
+import { notTestedLines } from '../base/not-tested.js';
 import { commandFacts } from './command.js';
 import { outsideFacts } from './outside.js';
 import { addPhaseBars } from './phase-bars.js';
@@ -49,6 +50,7 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   const outage = client && outageHeadline(client);
   addHeadline(page, verdictWord(result, state), outage, result.title);
   if (result.error !== undefined && state !== 'running') page.paragraph('', result.error);
+  for (const line of notTestedLines(result.notTested)) page.paragraph('', [line, 'warn']);
   for (const remark of [openOutageText(result), uncountedText(result)])
     if (remark !== undefined) page.paragraph('', remark);
   for (const note of notes) page.paragraph('note: ', note);
@@ -127,7 +129,7 @@ function checksText(result: RunResult, skipped: number): string | undefined {
   const { verdict, expectations, violations } = result;
   const total = expectations.length + skipped;
   if (total === 0 && verdict !== 'failed') return undefined;
-  if (verdict !== 'passed')
+  if (verdict !== 'passed' && verdict !== 'inconclusive')
     return [
       ...failureReasons(result),
       ...(skipped === 0 ? [] : [`${plural(skipped, 'expectation')} not checked`]),

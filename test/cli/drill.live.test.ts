@@ -175,6 +175,13 @@ expect:
   - {state: {$active: down}, atEnd: true}
 `,
   );
-  const { code, out } = await run(join(root, 'lab/bin/halab'), ['drill', 'run', path, '--no-record']);
+  const { code, out } = await run(join(root, 'lab/bin/halab'), [
+    'drill',
+    'run',
+    path,
+    '--no-record',
+    '--scripts',
+    'run',
+  ]);
   expect(code, out).toBe(0);
 });

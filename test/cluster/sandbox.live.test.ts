@@ -64,11 +64,21 @@ describe('scripts', () => {
     expect(ran()).toEqual([]);
   });
 
-  test('a stubbed lab fails over and logs what would have run; with --scripts run they run', async () => {
+  test('without consent a lab fails over and names what it has not tested; with --scripts run they run', async () => {
     const { box, halab } = user();
     const ran = addScripts(box);
-    expect(await halab('up', box.conf, ...UP, '--scripts', 'stub')).toMatchObject({ code: 0 });
-    expect(await halab('kill-active')).toMatchObject({ code: 0 });
+    expect(await halab('up', box.conf, ...UP)).toMatchObject({ code: 0 });
+    const named = ['hadoop-env.sh', 'java.env', 'racks.sh', 'fence.sh'];
+    const killed = await halab('kill-active', '--json');
+    for (const { out } of [killed, await halab('check', '--json')])
+      expect(
+        JSON.parse(out)
+          .notTested.map(({ what }) => named.find((name) => what.includes(name)))
+          .sort(),
+      ).toEqual(named.toSorted());
+    expect(killed.code).toBe(0);
+    for (const command of ['check', 'show'])
+      expect((await halab(command)).out.replace(/\s+/g, ' ')).toMatch(/Not tested.*fence command.*--scripts run/);
     const ssh = await halab('shell', '-c', 'zkCli.sh ls / && ssh -p 1 127.0.9.9 poweroff && scp -P 1 a 127.0.9.9:b');
     expect(ssh).toMatchObject({
       code: 0,
@@ -80,7 +90,7 @@ describe('scripts', () => {
     expect(ran()).toEqual([]);
 
     expect(await halab('up', '--scripts', 'run', '--timeout', '200')).toMatchObject({ code: 0 });
-    expect(await halab('kill-active')).toMatchObject({ code: 0 });
+    expect(await halab('kill-active')).toMatchObject({ code: 0, out: expect.not.stringContaining('Not tested') });
     await expect.poll(ran).toEqual(['fence.sh', 'hadoop-env.sh', 'java.env', 'racks.sh']);
   });
 });

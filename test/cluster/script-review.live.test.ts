@@ -1,13 +1,14 @@
 /** Which of the user's scripts a lab finds, when it asks about them, and what it then runs. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { modelCommand } from '../../src/base/trivial-command.js';
 import { STUB_SCRIPTS } from '../../src/base/user-script.js';
 import { labExec } from '../../src/cluster/sandbox/lab-exec.js';
 import { openOrMakeLab } from '../../src/cluster/open-or-make.js';
-import { decide } from '../../src/cluster/script-review.js';
+import { decide, updateChoice } from '../../src/cluster/script-review.js';
 import {
+  hasConsentToLeave,
   labScripts,
   processScripts,
   readScriptChoice,
@@ -33,8 +34,8 @@ function withScripts() {
     return openOrMakeLab(box.place, { topology: box.conf, consent });
   };
   const commands = [envFile, '/opt/off.sh $target_host', '/opt/racks.sh'];
-  const roleMayRun = (command, more = {}) =>
-    processScripts({ HALAB_DIR: box.dir, HALAB_ID: 'zkfc1', ...more }, () => {})({ kind: 'fence', command });
+  const roleMayRun = (command) =>
+    processScripts({ HALAB_DIR: box.dir, HALAB_ID: 'zkfc1' }, () => {})({ kind: 'fence', command });
   return { box, open, asked, warnings, commands, roleMayRun, ran: () => existsSync(mark) };
 }
 
@@ -46,7 +47,7 @@ describe('in a terminal', () => {
     await open();
     expect(asked).toEqual([commands]);
     expect(warnings).toContainEqual(expect.stringContaining('hadoop-env.sh: line 2: not evaluated'));
-    expect([ran(), roleMayRun(commands[1], { HALAB_UNATTENDED: '1' })]).toEqual([false, false]);
+    expect([ran(), roleMayRun(commands[1])]).toEqual([false, false]);
   });
 
   test('run covers the listed scripts only', async () => {
@@ -85,13 +86,56 @@ describe('in a terminal', () => {
   });
 });
 
-test('without a terminal each script is named before any runs, and a terminal is still asked later', async () => {
-  const { open, asked, warnings, commands, ran, roleMayRun } = withScripts();
+test('without a terminal no script runs, each is named once, and a terminal is still asked later', async () => {
+  const { box, open, asked, warnings, commands, ran, roleMayRun } = withScripts();
   await open();
-  expect(warnings).toEqual(commands.map((command) => [expect.stringContaining(command), false]));
-  expect([ran(), roleMayRun(commands[1])]).toEqual([true, true]);
-  await open({ answer: 'stub' });
-  expect([asked, roleMayRun(commands[1])]).toEqual([[commands], false]);
+  await open();
+  expect(warnings.map(([text]) => text)).toEqual(commands.map(() => expect.stringMatching(/stubbed; --scripts run/)));
+  expect([ran(), roleMayRun(commands[1]), roleMayRun('/opt/new.sh')]).toEqual([false, false, false]);
+  box.set('dfs.ha.fencing.methods', 'shell(/opt/new.sh)');
+  await open({ answer: 'run' });
+  expect([asked.length, roleMayRun('/opt/new.sh'), roleMayRun(commands[1])]).toEqual([1, true, false]);
+});
+
+test('a script that is added after a yes does not run without a terminal', async () => {
+  const { box, open, commands, roleMayRun } = withScripts();
+  await open({ answer: 'run' });
+  box.set('dfs.ha.fencing.methods.hdfs-cluster.nn1', 'shell(/opt/new.sh)');
+  await open();
+  expect([roleMayRun(commands[1]), roleMayRun('/opt/new.sh')]).toEqual([true, false]);
+});
+
+test("an older release's stored default is not consent, also after a yes to something else", async () => {
+  const { box, open, commands, ran, roleMayRun } = withScripts();
+  await open();
+  const announced = [`env-file ${commands[0]}`, `fence ${commands[1]}`, 'ssh ssh other'];
+  put(join(box.dir, 'scripts.json'), JSON.stringify({ version: 1, mode: 'run', decidedBy: 'default', announced }));
+  expect([roleMayRun(commands[1]), hasConsentToLeave(readScriptChoice(box.dir))]).toEqual([false, false]);
+  await open();
+  await updateChoice(box.dir, [{ kind: 'ssh', command: 'ssh db' }], { ask: async () => 'run', warn() {} });
+  await open();
+  expect([ran(), roleMayRun(commands[1]), hasConsentToLeave(readScriptChoice(box.dir))]).toEqual([false, false, true]);
+});
+
+test.for([
+  ['fence /opt/off.sh -p 1', 'fence', '/opt/off.sh -p 1', '/opt/off.sh -p 2'],
+  ['cluster docker stop hadoop-m1', 'ssh', 'docker stop hadoop-m1', 'docker stop'],
+  ['cluster ssh w4 m1', 'ssh', 'ssh w4', 'ssh m1'],
+  ['ssh ssh other', 'ssh', 'ssh other', 'scp other'],
+])("an older release's answer about %s stays valid", ([key, kind, allowed, other]) => {
+  const { dir } = new Sandbox();
+  put(join(dir, 'scripts.json'), JSON.stringify({ version: 1, mode: 'run', decidedBy: 'answer', announced: [key] }));
+  expect([allowed, other].map((command) => labScripts(dir)({ kind, command }))).toEqual([true, false]);
+  expect(hasConsentToLeave(readScriptChoice(dir))).toBe(kind === 'ssh');
+});
+
+test('an answer identifies the exact command, but does not store its password', async () => {
+  const { dir } = new Sandbox();
+  put(join(dir, 'scripts.json'), '');
+  const [agreed, other] = ['hunter2', 'hunter3'].map((it) => ({ kind: 'ssh', command: `ipmitool -P ${it} power off` }));
+  await updateChoice(dir, [agreed], { ask: async () => 'run', warn() {} });
+  expect([agreed, other].map(labScripts(dir))).toEqual([true, false]);
+  expect(readFileSync(join(dir, 'scripts.json'), 'utf8')).not.toContain('hunter2');
 });
 
 test("sshfence calls the user's own ssh only after a yes to that script", async () => {
@@ -100,7 +144,7 @@ test("sshfence calls the user's own ssh only after a yes to that script", async 
   const ssh = put(join(box.home, 'bin/ssh'), '#!/bin/sh\n', 0o755);
   vi.stubEnv('PATH', `${join(ssh, '..')}:${process.env.PATH}`);
   onTestFinished(() => vi.unstubAllEnvs());
-  const env = { PATH: process.env.PATH, HALAB_DIR: box.dir, HALAB_ID: 'zkfc1', HALAB_UNATTENDED: '1' };
+  const env = { PATH: process.env.PATH, HALAB_DIR: box.dir, HALAB_ID: 'zkfc1' };
   const policy = processScripts(env, () => {});
   const called = () => labExec({ run: async ({ file }) => file }, policy, env).run({ file: 'ssh', args: [] });
   await open();

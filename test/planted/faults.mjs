@@ -242,10 +242,10 @@ export const FAULTS = [
     caughtBy: 'test/tools/host-paths.live.test.ts',
   },
   {
-    name: 'lab shell: an unattended command reaches a host that the files name',
-    file: 'src/base/user-script.ts',
-    find: "kind === 'cluster'",
-    replace: 'kind === undefined',
+    name: 'lab shell: a command leaves the lab without consent',
+    file: 'src/tools/hosts/lab-exit.ts',
+    find: 'if (exit.onlyReads) return',
+    replace: 'if (exit.program) return',
     caughtBy: 'test/tools/lab-exit.live.test.ts',
   },
   {

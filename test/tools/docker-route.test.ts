@@ -8,6 +8,7 @@ import { readCompose } from '../config/compose/strict.js';
 import { chooseCluster } from '../../src/config/repository/choose.js';
 import { parseCommandLine } from '../../src/tools/hosts/docker/command-line.js';
 import { idOf } from '../../src/tools/hosts/docker/names.js';
+import { onlyReads } from '../../src/tools/hosts/docker/only-reads.js';
 import { ownershipOf } from '../../src/tools/hosts/docker/ownership.js';
 import { routeOf } from '../../src/tools/hosts/docker/route.js';
 import { copyExample, override } from '../cluster/compose-fixture.js';
@@ -23,12 +24,21 @@ async function route(text, plan) {
   const [program, ...words] = text.split(' ');
   const line = parseCommandLine(program, words);
   const found = routeOf(line, plan, await ownershipOf(line, plan, dir, {}));
-  if (found.type !== 'lab') return found.reachesCluster ? 'cluster' : found.type;
+  if (found.type !== 'lab') return found.type;
   const hosts = found.containers.map(({ host }) => host);
   return [found.command, ...(hosts.length === plan.hosts.length ? ['all'] : hosts)].join(' ');
 }
 
 const all = (outcome, lines) => lines.map((line) => [line, outcome]);
+
+test.for([
+  ...all(true, ['ps -a', 'logs db', '-H tcp://a inspect db', 'image ls', 'volume inspect a', 'service ps a']),
+  ...all(true, ['pull a', 'buildx build -t a .', 'compose build', 'compose -p a logs', 'compose config']),
+  ...all(false, ['kill a', 'exec db ps', 'run ls', 'push a', 'volume rm ls', 'config rm a', 'compose up', 'login']),
+  ...all(false, ['build --push .', 'build -o type=registry .', 'compose build --push', '--unknown ps rm a']),
+])('docker %s only reads, builds or pulls: %s', ([line, reads]) =>
+  expect(onlyReads(parseCommandLine('docker', line.split(' ')))).toBe(reads),
+);
 
 describe('without a Compose file', () => {
   const plan = { hosts: ['m1', 'name-node'].map((name) => ({ name, roles: [] })) };
@@ -70,8 +80,8 @@ describe('without a Compose file', () => {
 });
 
 test.for([
-  ['docker compose -f old.yaml up -d', 'cluster'],
-  ['docker compose up --build', 'cluster'],
+  ['docker compose -f old.yaml up -d', 'machine'],
+  ['docker compose up --build', 'machine'],
   ['docker compose up -d grafana', 'machine'],
   ['docker compose -f app/compose.yaml up -d', 'machine'],
 ])("without one, but with a file that has the lab's hosts, %s: %s", async ([line, outcome]) =>
@@ -149,6 +159,6 @@ describe('with one', async () => {
       'docker pull busybox',
       'docker compose build grafana',
     ]),
-    ['docker compose up -d hive', 'cluster'],
+    ['docker compose up -d hive', 'machine'],
   ])('%s: %s', async ([line, outcome]) => expect(await route(line, draft)).toBe(outcome));
 });

@@ -16,6 +16,9 @@ const traceOf = await recordedLab(
   {
     'compose.yaml': (text) => text.replace('datanode1:', `datanode1:\n    stop_signal: \${STOP:-TERM}`),
     'ci.env': 'COMPOSE_PROJECT_NAME=ci\nPASSWORD=x',
+    'ci.yaml': 'name: ci',
+    'elsewhere/.env': 'COMPOSE_PROJECT_NAME=ci',
+    'app/compose.yaml': 'services: {journal1: {image: a}}',
     'stop.env': 'STOP=INT',
     'vars.env': '# a comment\n A=b c\r\n\nB\nC=1',
   },
@@ -153,12 +156,21 @@ test.for([
 });
 
 describe("another project's name", () => {
-  const NAMED = ['docker compose -p ci', 'COMPOSE_PROJECT_NAME=ci docker compose', 'docker compose --env-file ci.env'];
-  test.for(NAMED)('%s cannot take the lab down until its up', async (compose) => {
-    const commands = ['down -v', 'down', 'down -v journal1', 'kill journal1'];
-    const before = await traceOf(commands.map((each) => `${compose} ${each}`));
-    expect(before.map(({ code, effects }) => [code, effects.length])).toEqual([0, 0, 0, 1].map((count) => [0, count]));
-    expect(before[3].output).toContain('not applied: the project name ci');
+  const NAMED = [
+    'docker compose -p ci',
+    'docker compose --project-name=ci',
+    'COMPOSE_PROJECT_NAME=ci docker compose',
+    'docker compose --env-file ci.env',
+    'docker compose -f compose.yaml -f ci.yaml',
+    'docker compose -f compose.yaml --project-directory elsewhere',
+  ];
+  test.for(NAMED)('%s does not act on the lab until its up', async (compose) => {
+    const idle = ['down -v', 'down -v journal1', 'kill journal1', 'stop', 'restart', 'pause', 'ps -q'];
+    const failing = ['start', 'exec journal1 jps', 'cp a journal1:/a'];
+    const before = await traceOf([...idle, ...failing].map((each) => `${compose} ${each}`));
+    expect(before.flatMap(({ effects }) => effects)).toEqual([]);
+    expect(before.map(({ code }) => code)).toEqual([...idle.map(() => 0), ...failing.map(() => 1)]);
+    for (const { output } of before) expect(output).toMatch(/^docker: \w+ does nothing for the project ci[^\n]*\n$/);
     const [advice] = before[0].output.match(/(?<=`)docker [^`]+/);
     for (const up of [advice, `${compose} up -d`, `${compose} run tools`])
       expect(await effectsOf([up, 'docker compose -p hdfs down -v', `${compose} down -v journal1`])).toEqual([
@@ -166,6 +178,14 @@ describe("another project's name", () => {
         '',
         'stop jn1; wipe jn1',
       ]);
+  });
+
+  test("after a rename, the files' own name is another project's", async () =>
+    expect(await effectsOf(['docker compose -p ci up -d', 'docker compose down -v'])).toEqual(['', '']));
+
+  test('another project with a service of the same name neither stops nor renames the lab', async () => {
+    const other = ['stop journal1', 'up -d journal1'].map((each) => `docker compose -f app/compose.yaml ${each}`);
+    expect(await effectsOf([...other, 'docker compose stop journal1'])).toEqual(['', '', 'stop jn1']);
   });
 });
 

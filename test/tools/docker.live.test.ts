@@ -163,10 +163,10 @@ test('other commands and services', async () => {
   expect(
     await typed(
       `docker compose build && ! docker compose rm namenode1 &&
-      docker compose up -d hive && docker compose stop grafana`,
+      docker compose up -d hive && docker compose stop grafana && docker compose logs grafana`,
     ),
   ).toMatch(/build does nothing.*refused.*docker kill NAME.*stubbed, not run: docker compose up -d hive/s);
-  expect(calls()).toEqual(['docker compose stop grafana']);
+  expect(calls()).toEqual(['docker compose logs grafana']);
 });
 
 test('the advice for a refused command works while a JournalNode is down', async () => {

@@ -9,55 +9,75 @@ import { Tmux } from '../tmux.js';
 import { mockMachine } from './mock-machine.js';
 
 const { lab, conf, home, env, shell, shellCommand, calls } = mockMachine();
-put(join(conf, 'workers'), '\ufeffw4.invalid\r\nhdfs@w5.invalid # rack 2\r\n192.0.2.7\r\n');
-const YARN = {
-  'yarn.resourcemanager.hostname.rm1': 'manager.invalid',
-  'yarn.log.server.url': 'http://history.invalid/archive',
-  'yarn.resourcemanager.nodes.exclude-path': put(join(lab.home, 'retired'), 'w6.invalid # see backup\n'),
-  'yarn.nodemanager.local-dirs': '/data/backup',
-};
-const properties = Object.entries(YARN).map(([key, value]) => `<name>${key}</name>\n<value>${value}</value>`);
-put(join(conf, 'yarn-site.xml'), `${properties.join('')}<!-- <name>a.host</name><value>backup</value> -->`);
-put(join(conf, 'topology.data'), 'w7.invalid /backup\n');
-put(join(conf, 'hadoop-metrics2.properties'), '*.sink.ganglia.servers=monitor.invalid\nqueue=backup\n');
-for (const name of ['README.md', 'README-hosts', 'notes.txt']) put(join(conf, name), 'backup\nhost: backup\n');
 beforeEach(() => rmSync(join(lab.dir, 'scripts.json'), { force: true }));
 
-const NAMED = [
-  'ssh -tp 22 root@W5 jps',
-  'ssh -J w4.invalid other.invalid',
-  'ssh m2.prod.invalid jps',
-  'ssh manager',
+const LEAVING = [
+  'ssh -tp 22 root@alias.invalid jps',
+  'ssh 192.0.2.7 jps',
+  'ssh completion bash',
   'scp a 192.0.2.7:',
   'rsync rsync://manager.invalid/a b',
   'sftp m2',
-  'docker stop hadoop-m1',
-  'docker service scale stack_m1=0',
-  'podman run --volumes-from=w5-data image',
-  ...['history', 'w6', 'w7', 'monitor'].map((host) => `ssh ${host}.invalid`),
+  'docker kill 3f2a9c1b7d4e',
+  'docker build --push -t app .',
+  'podman run image',
+  'ipmitool -H bmc.invalid chassis power off',
+  'fence_apc -v',
+  'aws ec2 stop-instances',
+  'gcloud compute instances stop a',
+  'az vm stop',
+  'virsh destroy a',
 ];
-const OTHERS = ['ssh other.invalid', 'docker stop m10', 'kubectl -n hdfs get pods', 'kubectl logs m1', 'ssh backup'];
-const all = [...NAMED, ...OTHERS].join(' && ');
+const READING = ['docker logs db', 'docker pull busybox', 'docker build -t app .', 'kubectl -n hdfs get pods'];
+const all = [...LEAVING, ...READING].join(' && ');
 
-test("unattended, only commands that name none of the files' hosts leave, also the second time", async () => {
-  expect((await shell(`${all} && ${NAMED[0]} && $MOCKS/ssh w5 && sudo $MOCKS/docker rm a-m1`)).code).toBe(0);
-  expect(calls()).toEqual(OTHERS);
+test('without consent, only commands that read, build or pull leave, also the second time', async () => {
+  const { code, err } = await shell(`${all} && ${LEAVING[0]} && $MOCKS/ssh w5 && sudo $MOCKS/docker rm db`);
+  expect([code, calls()]).toEqual([0, READING]);
+  expect(err.match(/stubbed, not run/g)).toHaveLength(LEAVING.length + 3);
 });
 
-test.for([[[]], [['--scripts', 'run']]])(
-  'a command that leaves is announced every time, with %j',
-  async ([options]) => {
-    const line = 'halab: warning: remote command docker stop db runs on this machine; --scripts stub prevents this\n';
-    expect((await shell('docker stop db; docker stop db', ...options)).err).toBe(line + line);
-    expect([(await shell('docker stop db')).err, calls().length]).toEqual([line, 3]);
-  },
-);
+test('a tool for power or a cloud needs consent however it is called', async () => {
+  const tool = put(join(lab.home, 'sdk', 'doctl'), '#!/bin/sh\necho "ran $*"\n', 0o755);
+  const lines = [
+    `${tool} 1`,
+    `PATH=${lab.home}/sdk:$PATH; doctl 2`,
+    'timeout 60 doctl 3',
+    'sudo doctl 4',
+    'sh -c "doctl 5"',
+    'echo action=off | fence_apc',
+  ];
+  expect([await shell(lines.join(' && ')), calls()]).toMatchObject([{ code: 0, out: '' }, []]);
+  const { out } = await shell(lines.join(' && '), '--scripts', 'run');
+  expect([out, calls()]).toEqual(['ran 1\nran 2\nran 3\nran 4\nran 5\n', ['fence_apc']]);
+});
+
+test('a command that leaves is announced every time', async () => {
+  const line = 'halab: warning: remote command docker stop db runs on this machine; --scripts stub prevents this\n';
+  expect((await shell('docker stop db; docker stop db', '--scripts', 'run')).err).toBe(line + line);
+  expect([(await shell('docker stop db')).err, calls().length]).toEqual([line, 3]);
+});
 
 test('--scripts decides for all of them, except those that contact nothing', async () => {
-  expect((await shell(`${OTHERS.join(' && ')} && docker --version`, '--scripts', 'stub')).code).toBe(0);
-  expect(calls()).toEqual(['docker --version']);
+  const local = ['docker --version', 'ssh -V', 'aws --version'];
+  expect((await shell([...READING, ...local].join(' && '), '--scripts', 'stub')).code).toBe(0);
+  expect(calls()).toEqual(local);
   await shell(all, '--scripts', 'run');
-  expect(calls()).toEqual([...NAMED, ...OTHERS]);
+  expect(calls()).toEqual([...LEAVING, ...READING]);
+});
+
+test('a failure in a shell with restricted connections says how to lift the restriction', async () => {
+  const failing = join(lab.home, 'failing');
+  for (const name of ['kubectl', 'aws']) put(join(failing, name), '#!/bin/sh\nexit 3\n', 0o755);
+  const confined = (line, ...options) => shell(`PATH=${failing}:$PATH; HALAB_TCP_CONFINED=1 ${line}`, ...options);
+  expect(await confined('kubectl get pods')).toMatchObject({
+    code: 3,
+    err: expect.stringMatching(/cannot connect outside the lab. `--scripts run` allows that/),
+  });
+  expect((await confined('docker logs db')).err).not.toContain('cannot connect');
+  expect((await confined('aws s3 ls', '--scripts', 'run')).err).toMatch(/opened without consent.*in a new one/);
+  expect((await shell(`PATH=${failing}:$PATH; aws s3 ls`)).err).not.toContain('cannot connect');
+  expect(calls()).toEqual(['docker logs db']);
 });
 
 test("the user's ssh script gets a lab host only with consent", async () => {
@@ -127,7 +147,11 @@ test('a fence script that a command runs may delete a pod, with consent', async 
 });
 
 test('a program that the machine lacks is not recorded as having left', async () => {
-  const { code } = await shell(`for p in sftp absent; do node '${root}/lab/run.cjs' lab-exit $p db.invalid; done`);
+  const { code } = await shell(
+    `for p in sftp absent; do node '${root}/lab/run.cjs' lab-exit $p db.invalid; done`,
+    '--scripts',
+    'run',
+  );
   const recorded = readFileSync(eventsFile(lab.dir, 'lab'), 'utf8').match(/\w+ db\.invalid/g);
   expect([code, calls(), recorded]).toEqual([127, ['sftp db.invalid'], ['sftp db.invalid']]);
 });
@@ -155,7 +179,7 @@ test('in a terminal, a command with redirections asks too, and a yes covers only
     ['w4', 'run'],
     ['w5', 'stub'],
   ]) {
-    await tmux.shows(`real cluster: ssh ${host}`);
+    await tmux.shows(`remote command ssh ${host}`);
     await tmux.press(answer, 'Enter');
   }
   await tmux.shows('exit code 0');
@@ -191,18 +215,25 @@ test('--with asks, and every report of a round that passed lists what left', { t
   const tmux = await terminal([halab, 'kill-active', '--dir', lab.dir, '--timeout', '200', '--with', line]);
   await tmux.shows('remote command docker login');
   await tmux.press('run', 'Enter');
-  await tmux.shows('real cluster: ssh w5');
+  await tmux.shows('remote command ssh w5');
   await tmux.press('Enter');
-  await tmux.shows(/PASSED.*Left lab +docker login -p \*\*\*\nStubbed +ssh w5 '<b>'/s);
-  await tmux.shows(/Refused +docker top m1\nTrash +rm moved.*exit code 0/s);
+  await tmux.shows(/PASSED.*Not tested.*--scripts.*Left lab +docker login -p <redacted>\nStubbed +ssh w5 <redacted>/s);
+  await tmux.shows(/Refused +docker .*\nTrash +rm moved.*exit code 0/s);
   expect(calls()).toEqual(['docker login -p 42']);
   for (const format of ['html', 'junit', 'markdown']) {
     expect((await lab.halab('show', `--${format}`, join(home, format))).code).toBe(0);
-    expect(readFileSync(join(home, format), 'utf8')).toMatch(/Stubbed: ssh w5 \S*(&lt;|\\<)b/);
+    expect(readFileSync(join(home, format), 'utf8')).toMatch(/Stubbed: ssh w5 \S*(&lt;|\\<)redacted/);
   }
   const again = 'ssh w4; ssh w4; halab kill active';
   const { out } = await run(halab, ['kill-active', '--dir', lab.dir, '--json', '--with', again], env);
   expect(JSON.parse(out).rounds).toMatchObject([
-    { passed: true, outside: [{ command: 'ssh w4', outcome: 'stubbed', count: 2 }] },
+    {
+      passed: true,
+      outside: expect.arrayContaining([{ command: 'ssh w4', outcome: 'stubbed', count: 2 }]),
+      notTested: expect.arrayContaining([{ what: 'ssh w4', remedy: expect.stringContaining('add --scripts run') }]),
+    },
   ]);
+  const advised = ['kill-active', '--dir', lab.dir, '--json', '--with', 'virsh destroy a; halab kill active'];
+  const { out: tested } = await run(halab, [...advised, '--scripts', 'run'], env);
+  expect([JSON.parse(tested).notTested, calls()]).toEqual([undefined, expect.arrayContaining(['virsh destroy a'])]);
 });

@@ -6,13 +6,15 @@ import { EXIT_COMMANDS, SERVICE_COMMANDS } from '../../src/cluster/sandbox/syste
 import { copyMasters, LabFixture, root, run } from '../cluster/lab-fixture.js';
 import { put } from '../cluster/sandbox-fixture.js';
 
+const INFRASTRUCTURE = ['aws', 'az', 'fence_apc', 'gcloud', 'ipmitool', 'virsh'];
+
 export function mockMachine({ writeFiles = copyMasters, host = 'm1' } = {}) {
   const lab = new LabFixture();
   afterAll(() => lab.end());
   const [conf, bin, home, log] = ['conf', 'bin', 'home', 'calls'].map((name) => join(lab.home, name));
   writeFiles(conf);
   put(join(home, '.bashrc'), '');
-  for (const name of [...EXIT_COMMANDS, ...SERVICE_COMMANDS])
+  for (const name of [...EXIT_COMMANDS, ...SERVICE_COMMANDS, ...INFRASTRUCTURE])
     put(join(bin, name), `#!/bin/sh\necho "${name} $*" >> '${log}'\n`, 0o755);
   const env = { PATH: `${bin}:${process.env.PATH}`, HOME: home, XDG_DATA_HOME: '', MOCKS: bin };
   const [halab, ...words] = [join(root, 'lab/bin/halab'), 'shell', host, '--dir', lab.dir, '--topology', conf];

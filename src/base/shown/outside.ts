@@ -3,7 +3,8 @@ import type { OutsideOutcome } from '../user-script.js';
 import { shownCommand } from './command.js';
 
 /** A configured script has its kind before it, and may have its file and line after it. */
-const SCRIPT = /^(fence command |(?:topology|ssh) script |script |environment file |)(.*?)( \([^()]*\blines? \d[^()]*\))?$/s;
+const SCRIPT =
+  /^(fence command |(?:topology|ssh) script |script |environment file |)(.*?)( \([^()]*\blines? \d[^()]*\))?$/s;
 
 export function shownOutside(text: string, outcome: OutsideOutcome): string {
   // halab words this text itself, from the names of files.

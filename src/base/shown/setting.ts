@@ -27,7 +27,8 @@ const NAMING_KEYS = new RegExp(
   ].join('|')})$`,
 );
 /** Keys with patterns or rules, which can have any character. */
-const RULE_KEYS = /^(hadoop\.security\.auth_to_local|dfs\.[a-z.]+\.pattern|hadoop\.user\.group\.static\.mapping\.overrides)$/;
+const RULE_KEYS =
+  /^(hadoop\.security\.auth_to_local|dfs\.[a-z.]+\.pattern|hadoop\.user\.group\.static\.mapping\.overrides)$/;
 /** Keys with numbers that end with an id, or with another word. */
 const QUANTITY_KEYS = /^(dfs\.ha\.zkfc\.port\..+|electionAlg)$/;
 /** An ACL entry without a digest, or the file that has the value. */

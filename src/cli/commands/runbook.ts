@@ -3,6 +3,7 @@ import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { shellWord } from '../../base/shell-word.js';
 import type { RuntimeOptions } from '../../cluster/plan/shape.js';
+import { notTestedLines } from '../../base/not-tested.js';
 import { outsideLines } from '../../report/outside.js';
 import { TextPage } from '../../report/text-page.js';
 import { RUNBOOK_IDS, readRunbook } from '../../runbook/file.js';
@@ -137,7 +138,7 @@ function resultText(runbook: Runbook, rehearsal: Rehearsal, dir: string | undefi
       ? `in ${durationText(drill.durationMs)}`
       : `at ${PART_TITLES[failed.part]}${failed.number === undefined ? '' : `, step ${failed.number}`}`;
   page.line([verdict.toUpperCase(), verdict === 'passed' ? 'good' : 'bad'], ` ${selectorOf(runbook)} ${detail}`);
-  for (const line of outsideLines(drill.outside)) page.paragraph('', line);
+  for (const line of [...notTestedLines(drill.notTested), ...outsideLines(drill.outside)]) page.paragraph('', line);
   if (verdict === 'passed' && client !== undefined) {
     const writes =
       upgrade === undefined

@@ -21,8 +21,7 @@ export async function upForeground(
   const { name, profile, oneAddress } = options;
   // Without a name or directory the lab is private, so that several harnesses can run at once.
   const dir = options.dir === undefined && name === undefined ? undefined : placeOf(options).dir;
-  const { mode, ask, warn } = consentOf(options);
-  const consent = { mode: mode ?? (ask === undefined ? 'stub' : undefined), ask, warn };
+  const consent = consentOf(options);
   const onProgress = (text: string): void => notice(`halab: ${text}`);
   const lab = await interruptible((signal) =>
     startLabWith(

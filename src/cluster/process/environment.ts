@@ -13,7 +13,6 @@ import { hostSetup, packageRoot } from '../../config/package-root.js';
 import { envOf, hostOf, type PlannedRole } from '../plan/plan.js';
 import { kerberosEnvironment } from '../plan/kerberos.js';
 import { noProxyVariables } from '../plan/no-proxy.js';
-import { attendanceEnvironment } from '../state/script-choice.js';
 import { hostsCommandsDir, machinePath, pathBetweenHosts } from '../sandbox/ssh-path.js';
 import { EXIT_COMMANDS, hostScriptsDir, systemLinksDir } from '../sandbox/system-links.js';
 import {
@@ -70,7 +69,6 @@ export function hostEnvironment(lab: Lab, hostName: string): Record<string, stri
 export function roleEnvironment(lab: Lab, role: PlannedRole): Record<string, string> {
   return {
     ...hostEnvironment(lab, role.host),
-    ...attendanceEnvironment(),
     HALAB_ID: role.id,
     HALAB_CONTAINER: '',
     HALAB_CLIENT_RELEASE: '',

@@ -49,6 +49,29 @@ const SUBSTITUTED = [
 /** They can leave the lab (tools/hosts/lab-exit.ts). Others, such as pdsh, git and Ansible, call ssh from the PATH. */
 export const EXIT_COMMANDS: readonly string[] = ['ssh', ...WRAPPED, ...ENGINES, ...REMOTE_CLIENTS];
 
+/**
+ * Tools that control power, virtual machines or clouds. They have no counterpart in a lab, so every use leaves it. These
+ * always get a link, because a script may add their directory to the PATH.
+ */
+const INFRASTRUCTURE_TOOLS = [
+  ...'fence_ipmilan ilorest ipmipower ipmitool pcs powerman racadm redfishtool snmpset stonith_admin'.split(' '),
+  ...'govc incus lxc qm vagrant VBoxManage virsh'.split(' '),
+  ...'aliyun aws az doctl gcloud hcloud ibmcloud oci openstack tccli'.split(' '),
+  ...'helm oc pulumi terraform tofu'.split(' '),
+];
+/** These get a link if they are in the PATH. */
+const INFRASTRUCTURE_PATTERN = new RegExp(
+  `^(${[
+    '(fence_|ipmi|bmc-|redfish|vmware-|virt-)[\\w.-]*',
+    'amttool|conman|crm|etherwake|hponcfg|idracadm7?|rpower|stonith|upscmd|wakeonlan|wsman',
+    'esxcli|multipass|pct|pvesh|vboxmanage|vim-cmd|vmrun|xe|xl',
+    'eksctl|gsutil|kops|linode-cli|nova|scw|vultr-cli',
+  ].join('|')})$`,
+);
+
+export const isInfrastructureTool = (name: string): boolean =>
+  INFRASTRUCTURE_TOOLS.includes(name) || INFRASTRUCTURE_PATTERN.test(name);
+
 const SYSTEM_DIRECTORIES = ['/bin', '/usr/bin', '/sbin', '/usr/sbin'];
 
 /** They run a command with the PATH that they get. */
@@ -91,7 +114,9 @@ const namesIn = (directory: string): readonly string[] => orElse(() => readdirSy
 const wrapped = (names: readonly string[]): Links => names.map((name) => [name, 'host-program.bash']);
 
 /** Bash runs no other program of these names, whatever the PATH is. */
-function guardedLinks(isInstalled: (name: string) => boolean): Links {
+function guardedLinks(installed: ReadonlySet<string>): Links {
+  const isInstalled = (name: string): boolean => installed.has(name);
+  const tools = new Set([...INFRASTRUCTURE_TOOLS, ...installed.values().filter(isInfrastructureTool)]);
   const own = (directory: string, names: readonly string[]): Links =>
     names.map((name) => [name, `${directory}/${name}`]);
   const commands = namesIn(join(hostScriptsDir, 'bin')).filter((name) => name !== 'package.json');
@@ -99,6 +124,7 @@ function guardedLinks(isInstalled: (name: string) => boolean): Links {
     ...wrapped([...GUARDED.filter(isInstalled), ...WRAPPED]),
     ...['wget'].filter(isInstalled).map((name) => [name, 'hosts-bin/lab-wget'] as const),
     ...own('hosts-bin', SUBSTITUTED),
+    ...[...tools].map((name) => [name, 'hosts-bin/sftp'] as const),
     ...own('bin', commands),
     ...YARN_COMMANDS.map((name) => [name, 'hosts-bin/yarn'] as const),
   ];
@@ -118,9 +144,8 @@ export function systemLinksDir(lab: Lab, path = ''): string {
     directory,
     statSync(directory, { throwIfNoEntry: false })?.mtimeMs,
   ]);
-  const isInstalled = (name: string): boolean =>
-    [...directories, ...entries].some((directory) => existsSync(`${directory || '.'}/${name}`));
-  const [guarded, launchers] = [guardedLinks(isInstalled), wrapped(LAUNCHERS.filter(isInstalled))];
+  const installed = new Set(entries.flatMap((directory) => namesIn(directory || '.')));
+  const [guarded, launchers] = [guardedLinks(installed), wrapped(LAUNCHERS.filter((name) => installed.has(name)))];
   const home = hostHome(lab.dir, lab.plan.hosts[0]?.name ?? '');
   const checksum = crc32OfText([versions, guarded, launchers, NOT_WRAPPED].join());
   const commands = join(home, PREFIX + checksum.toString(16).padStart(8, '0') + SUFFIX);

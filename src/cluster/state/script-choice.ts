@@ -1,43 +1,45 @@
 /** A lab's stored decision about the user's scripts, and the policies that its processes derive from it. */
 import { isatty } from 'node:tty';
 import { printableLine } from '../../base/printable.js';
-import {
-  needsConsent,
-  RUN_SCRIPTS,
-  type ScriptMode,
-  type ScriptPolicy,
-  type UserScript,
-} from '../../base/user-script.js';
+import { shownCommand } from '../../base/shown/command.js';
+import { RUN_SCRIPTS, type ScriptMode, type ScriptPolicy, type UserScript } from '../../base/user-script.js';
 import { recordOutside } from './outside-record.js';
 import { readStateFile, writeStateFile } from './state-file.js';
 import { scriptsFile } from './state-dir.js';
 
 const VERSION = 1;
-/** Set for a role that was started without a terminal. */
-const UNATTENDED = 'HALAB_UNATTENDED';
 
 export interface ScriptChoice {
   readonly mode: ScriptMode;
-  /** `flag` covers every script. The others cover those in `announced`; `default` means that there was no terminal. */
+  /**
+   * `flag` covers every script, and `answer` those in `announced`. `default` is no decision: there was no terminal, and
+   * the scripts in `announced` were reported as stubbed.
+   */
   readonly decidedBy: 'flag' | 'answer' | 'default';
   readonly announced: readonly string[];
 }
 
-export const scriptKey = ({ kind, command }: UserScript): string => `${kind} ${command}`;
+const DIGEST = /^sha256:[\da-f]{64}$/;
+
+/** Identifies a script exactly, but does not contain its command line, which may have a password. */
+export function scriptKey({ kind, command }: { readonly kind: string; readonly command: string }): string {
+  // Most processes have no script to decide about, and start faster without this module.
+  return `${kind} sha256:${process.getBuiltinModule('node:crypto').hash('sha256', command)}`;
+}
 
 const KIND_NAMES: Readonly<Record<UserScript['kind'], string>> = {
   'env-file': 'environment file',
   fence: 'fence command',
   topology: 'topology script',
   ssh: 'remote command',
-  cluster: 'command that may reach your real cluster:',
   'own-ssh': 'ssh script',
   'own-script': 'script',
 };
 
 /** One line that names the script and where it comes from. */
 export function scriptText({ kind, command, source }: UserScript): string {
-  return printableLine(`${KIND_NAMES[kind]} ${command}${source === undefined ? '' : ` (${source})`}`);
+  const shown = kind === 'fence' || kind === 'ssh' ? shownCommand(command) : command;
+  return printableLine(`${KIND_NAMES[kind]} ${shown}${source === undefined ? '' : ` (${source})`}`);
 }
 
 /** Throws LabError `NEWER_FORMAT`. A damaged file counts as no decision. */
@@ -46,19 +48,31 @@ export function readScriptChoice(dir: string): ScriptChoice | undefined {
   return Array.isArray(stored?.announced) ? migrated(stored as unknown as ScriptChoice) : undefined;
 }
 
-/** Until 0.7.0, the user's ssh script was stored as a fence command, and also without consent. */
-function migrated(choice: ScriptChoice): ScriptChoice {
-  const announced = choice.announced.flatMap((key) => {
-    const command = /^fence (\S*\/ssh)$/.exec(key)?.[1];
-    if (command === undefined) return key;
-    return choice.decidedBy === 'default' ? [] : [key, scriptKey({ kind: 'own-ssh', command })];
-  });
-  return { ...choice, announced: [...new Set(announced)] };
+/** Older releases stored `run` when there was no terminal, which is not consent. */
+function migrated(choice: ScriptChoice): ScriptChoice | undefined {
+  if (choice.decidedBy === 'default' && choice.mode === 'run') return undefined;
+  return { ...choice, announced: [...new Set(choice.announced.flatMap(currentKeys))] };
+}
+
+/** Older releases stored the command line itself, and had other kinds. */
+function currentKeys(key: string): readonly string[] {
+  const [, kind = '', command = ''] = /^(\S+) (.*)$/s.exec(key) ?? [];
+  if (DIGEST.test(command)) return [key];
+  if (kind === 'fence' && /^\S*\/ssh$/.test(command))
+    return [scriptKey({ kind, command }), scriptKey({ kind: 'own-ssh', command })];
+  if (kind !== 'cluster') return [scriptKey({ kind, command })];
+  // The destination was followed by the other words that named a host.
+  const withDestination = /^(rsync|scp|ssh) \S+/.exec(command)?.[0] ?? command;
+  return [command, withDestination].map((each) => scriptKey({ kind: 'ssh', command: each }));
 }
 
 export function saveScriptChoice(dir: string, { mode, decidedBy, announced }: ScriptChoice): void {
   writeStateFile(scriptsFile(dir), { version: VERSION, mode, decidedBy, announced });
 }
+
+/** Whether the user has chosen `stub`, so that no further question is asked. */
+export const hasDeclined = (choice: ScriptChoice | undefined): boolean =>
+  choice?.mode === 'stub' && choice.decidedBy !== 'default';
 
 export function permits(choice: ScriptChoice | undefined, script: UserScript): boolean {
   return choice?.mode === 'run' && (choice.decidedBy === 'flag' || choice.announced.includes(scriptKey(script)));
@@ -66,8 +80,8 @@ export function permits(choice: ScriptChoice | undefined, script: UserScript): b
 
 /** Whether the user has agreed, by `--scripts run` or by an answer, that at least one command may leave the lab. */
 export function hasConsentToLeave(choice: ScriptChoice | undefined): boolean {
-  if (choice?.mode !== 'run' || choice.decidedBy === 'default') return false;
-  return choice.decidedBy === 'flag' || choice.announced.some((key) => /^(ssh|cluster) /.test(key));
+  if (choice?.mode !== 'run') return false;
+  return choice.decidedBy === 'flag' || choice.announced.some((key) => key.startsWith('ssh '));
 }
 
 /** Allows what the lab's stored decision covers. */
@@ -78,12 +92,9 @@ export function labScripts(dir: string): ScriptPolicy {
 /** Whether this process can ask the user a question. */
 export const hasTerminal = (): boolean => isatty(0) && isatty(2);
 
-/** Tells a role whether the command that starts it has a terminal. */
-export const attendanceEnvironment = (): Record<string, string> => ({ [UNATTENDED]: hasTerminal() ? '' : '1' });
-
 /**
  * The policy of a role or an Apache command with this environment. Outside a lab every script runs, as with Apache's
- * programs. In a lab, a script that the stored decision does not cover runs only if there is no terminal.
+ * programs. In a lab, only what the stored decision covers runs.
  */
 export function processScripts(env: NodeJS.ProcessEnv, warn: (text: string) => void): ScriptPolicy {
   const dir = env.HALAB_DIR;
@@ -92,13 +103,8 @@ export function processScripts(env: NodeJS.ProcessEnv, warn: (text: string) => v
   const allows: ScriptPolicy = (script) => {
     const choice = readScriptChoice(dir);
     if (permits(choice, script)) return true;
-    const isUnattended = isRole ? env[UNATTENDED] === '1' : !hasTerminal() && !env.HALAB_ASK;
-    if (choice?.mode !== 'stub' && isUnattended && !needsConsent(script)) {
-      warn(`Running ${scriptText(script)} on this machine. Use \`halab up --scripts stub\` to prevent this.`);
-      return true;
-    }
     // Every command reads the env files, and `halab up` has reported them.
-    if (isRole || script.kind !== 'env-file' || choice?.mode !== 'stub')
+    if (isRole || script.kind !== 'env-file' || !choice?.announced.includes(scriptKey(script)))
       warn(`Stubbed ${scriptText(script)}: it was not run. Use \`halab up --scripts run\` to run it.`);
     return false;
   };

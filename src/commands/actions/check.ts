@@ -1,5 +1,7 @@
 /** `halab check`: prints the readiness verdict and exits as a monitoring plugin does. */
 import { timeLimitMs } from '../../base/duration.js';
+import { notTestedLines, stubGaps, type NotTested, type StubGaps } from '../../base/not-tested.js';
+import { CONFIGURED_KINDS } from '../../base/user-script.js';
 import type { ReleaseBugs } from '../../bugs/release-bugs.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import { groupFindings, type FindingGroup } from '../../readiness/groups.js';
@@ -40,6 +42,7 @@ export interface Checked extends ReadinessSource {
   /** A live lab, which can be deleted. */
   readonly isLive?: boolean;
   readonly reviewFiles?: Cluster['reviewFiles'];
+  stubbedScripts?(): Promise<readonly NotTested[] | undefined>;
   /** Only of a real cluster. Call it after `observe`. */
   knownBugs?(): Promise<readonly ReleaseBugs[]>;
   close(): Promise<void>;
@@ -47,6 +50,7 @@ export interface Checked extends ReadinessSource {
 
 /** Known bugs are reported beside the verdict, and are no part of it. */
 type CheckResult = Readiness &
+  StubGaps &
   Pick<ClusterState, 'differingHosts' | 'differingSettings' | 'setupProblems' | 'isByHand'> & {
     readonly knownBugs?: readonly ReleaseBugs[];
   };
@@ -65,6 +69,7 @@ export function check(context: CommandContext, options: CheckOptions): Promise<n
       observe: () => status({ timeoutMs }),
       commandLine,
       reviewFiles,
+      stubbedScripts: async () => arena.stubbedScripts?.(CONFIGURED_KINDS),
       isLive: arena.kind === 'live',
       close,
     };
@@ -105,6 +110,7 @@ export async function runCheck(
       ...(differingSettings && { differingSettings }),
       ...(setupProblems && { setupProblems }),
       ...(isByHand && { isByHand }),
+      ...stubGaps((await checked.stubbedScripts?.()) ?? []),
     };
     const review = options.prometheus === true && options.json !== true ? undefined : await checked.reviewFiles?.();
     if (options.json === true) context.printJson({ ...readiness, ...review?.fields });
@@ -144,6 +150,7 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
   const isWatched = commandLine === undefined;
   const line = isWatched ? watchedLine(readiness, 80) : readinessLine(readiness, 80);
   page.paragraph('', [label(verdict), VERDICTS[verdict].tone], line.slice(verdict.length));
+  for (const text of notTestedLines(readiness.notTested)) page.paragraph('', [text, 'warn']);
   field('To see it', revealLines(readiness));
   const groups = groupFindings(findings);
   const tagsOf = (some: readonly FindingGroup[]): readonly string[] => {

@@ -2,6 +2,7 @@
 import { timeLimitMs } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
+import type { ScriptMode } from '../../base/user-script.js';
 import { killCommandOf } from '../../drill/kill-active/command-plan.js';
 import type { KillTarget } from '../../drill/kill-active/result.js';
 import type { Rounds } from '../../drill/kill-active/rounds.js';
@@ -17,6 +18,7 @@ export interface KillOptions extends SharedOptions {
   readonly timeout: string;
   /** Of several nameservices, the one whose takeover is measured. */
   readonly ns?: string;
+  readonly scripts?: ScriptMode;
   readonly verbose?: boolean;
 }
 
@@ -34,6 +36,11 @@ export async function killActive(context: CommandContext, options: KillOptions):
     throw new LabError('USAGE', '--with needs a live lab, because a simulation has no shell', {
       remedy: 'Start a lab with `halab up`, and run `halab kill-active --with` there.',
     });
+  if (options.scripts === 'run' && cluster.arena.kind === 'sim')
+    throw new LabError('USAGE', '--scripts run needs a live lab, because a simulation runs no script', {
+      remedy: 'Start a lab with `halab up`, and run `halab kill-active --scripts run` there.',
+    });
+  if (options.scripts !== undefined) await cluster.chooseScripts?.(options.scripts);
   const review = await cluster.reviewFiles?.();
   const print = (outcome: Rounds): void => {
     if (json) context.printJson({ name: cluster.arena.map.name, target, ...roundsJson(outcome), ...review?.fields });

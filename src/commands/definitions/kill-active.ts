@@ -24,6 +24,7 @@ export function addKillActiveCommand(halab: HalabCommand): void {
     .option('--rounds <n>', 'Number of rounds', '1')
     .option('--timeout <seconds>', 'Time limit for becoming ready, for --with, and for a failover', '120')
     .option('--ns <nameservice>', NAMESERVICE)
+    .scriptsOption()
     .jsonOption()
     .labOptions()
     .example('halab kill-active', 'Time one failover')

@@ -42,8 +42,7 @@ export interface Read {
 }
 
 /** `files` are absolute paths. Throws LabError with the file and line if their structure cannot be read. */
-export function readLeniently(files: readonly string[], env: NodeJS.ProcessEnv): Read {
-  const dir = dirname(files[0] ?? '');
+export function readLeniently(files: readonly string[], env: NodeJS.ProcessEnv, dir = dirname(files[0] ?? '')): Read {
   const given = withEnvFile({ get: (key) => (Object.hasOwn(env, key) ? env[key] : undefined) }, join(dir, '.env'));
   let name: string | undefined;
   const variables: Variables = { get: (key) => (key === 'COMPOSE_PROJECT_NAME' && name) || given.get(key) };

@@ -1,11 +1,12 @@
 /** The result of `kill-active` as plain data, for `--json` and the API. */
 import type { Failover, FailoverTimes } from '../../account/failover.js';
+import type { StubGaps } from '../../base/not-tested.js';
 import type { RehearsalGaps } from '../../report/not-rehearsed.js';
 import type { RunResult, TestedCommand } from '../../report/result.js';
 
 export type KillTarget = 'active' | 'zkfc' | 'zk-leader' | 'jn' | 'host';
 
-export interface RoundResult {
+export interface RoundResult extends StubGaps {
   readonly fault: KillTarget;
   readonly killed: readonly string[];
   readonly from: string;
@@ -46,7 +47,7 @@ export interface Spread {
   readonly most: number;
 }
 
-export interface RoundsSummary {
+export interface RoundsSummary extends StubGaps {
   /** Numbers of rounds. */
   readonly passed: number;
   readonly failed: number;

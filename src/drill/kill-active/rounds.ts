@@ -180,6 +180,7 @@ function resultOf(run: RunResult, client: ClientView, plan: RoundPlan, superviso
     ...(run.notChecked && { notChecked: run.notChecked }),
     ...(failover?.unknownPhases && { unknownPhases: failover.unknownPhases }),
     ...(run.outside && { outside: run.outside }),
+    ...(run.notTested && { notTested: run.notTested }),
     ...(run.lossCause && { lossCause: run.lossCause }),
     ...(run.command && { command: run.command }),
   };

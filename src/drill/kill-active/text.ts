@@ -1,5 +1,6 @@
 /** The result of `halab kill-active` as text and as JSON. */
 import { durationText } from '../../base/duration.js';
+import { notTestedLines, stubGaps, type NotTested } from '../../base/not-tested.js';
 import { table } from '../../base/table.js';
 import { effectText } from '../../report/command.js';
 import { isUninterrupted, lostCount, notCheckedItems, outageText, STILL_OPEN } from '../../report/outcome.js';
@@ -19,6 +20,9 @@ export function roundsText(outcome: Rounds, style: TextStyle, verbose: boolean):
 }
 
 const warningsOf = (rounds: readonly Round[]): readonly string[] => rounds[0]?.warnings ?? [];
+
+const notTestedOf = (rounds: readonly Round[]): readonly NotTested[] =>
+  rounds.flatMap(({ run }) => run.notTested ?? []);
 
 function resultsText({ passed, rounds }: Rounds, style: TextStyle, verbose: boolean): string {
   const report = ({ run }: Round): string => plainReport(run, [], { style, verbose, brief: true });
@@ -53,6 +57,7 @@ function resultsText({ passed, rounds }: Rounds, style: TextStyle, verbose: bool
   page.line(table([['ACTIVE', 'OUTAGE', 'WRITES', 'LOST', 'RUN'], ...rows]));
   for (const [index, { run }] of rounds.entries())
     if (run.command !== undefined) page.paragraph(`Round ${index + 1}: `, `the command ${effectText(run.command)}`);
+  for (const line of notTestedLines(notTestedOf(rounds))) page.paragraph('', [line, 'warn']);
   for (const line of outsideLines(rounds.flatMap(({ run }) => run.outside ?? []))) page.paragraph('', line);
   for (const { text, reason } of notCheckedItems(middle.run, true))
     page.paragraph('not checked: ', `${text} (${reason})`);
@@ -71,6 +76,7 @@ export function roundsJson({ rounds, error }: Rounds): RoundsSummary {
     zooKeeperOutageMs: spread(results.flatMap((each) => (each.zooKeeperOutageOpen ? [] : each.zooKeeperOutageMs))),
     rounds: results,
     error: error?.message,
+    ...stubGaps(notTestedOf(rounds)),
     ...(warningsOf(rounds).length > 0 && { warnings: warningsOf(rounds) }),
   };
 }

@@ -12,7 +12,8 @@ import type { ClusterState } from '../../observe/cluster-state.js';
 import type { Entry } from '../../recorder/entry.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import type { Violation } from '../../checks/check.js';
-import { outsideIn } from '../../report/outside.js';
+import { stubGaps, type NotTested } from '../../base/not-tested.js';
+import { outsideIn, stubbedIn } from '../../report/outside.js';
 import type { Drill } from '../file/drill.js';
 import { replayOf } from '../file/replay.js';
 import type { ExpectationResult, LossCause, NotChecked, RunResult, StepResult } from '../../report/result.js';
@@ -110,6 +111,7 @@ class DrillRun {
   readonly #account: RunAccount;
   readonly #violations: Violation[] = [];
   readonly #notChecked: NotChecked[] = [];
+  #stubbedAtStart: readonly NotTested[] = [];
   readonly #lookEveryMs: number;
   readonly #commands = new AbortController();
   #clients: Clients | undefined;
@@ -194,6 +196,8 @@ class DrillRun {
     if (this.#error === undefined)
       judgeAfterwards({ drill: this.#drill, expectations, clients, failovers, story: this.#story });
     this.#judgeWriters(clients);
+    // The roles read these before the run, so its events do not show them.
+    if (this.#arena.stubbedScripts) this.#stubbedAtStart = await this.#arena.stubbedScripts(['env-file', 'topology']);
     this.#violations.unshift(...aborts);
     const result = this.#result({
       steps,
@@ -404,7 +408,8 @@ class DrillRun {
       violations.length > 0 ||
       lost.length > 0 ||
       steps.unexpected.length > 0;
-    const verdict = this.#error !== undefined ? 'broken' : failed ? 'failed' : 'passed';
+    const unlessFailed = expectations.notChecked.length > 0 ? 'inconclusive' : 'passed';
+    const verdict = this.#error !== undefined ? 'broken' : failed ? 'failed' : unlessFailed;
     const notChecked = [...expectations.notChecked, ...uncheckedInvariants(map), ...this.#notChecked];
     const lossCause = clients && this.#options.lossCauseOf?.(clients.lostRepeats(this.#handovers));
     const outside = outsideIn(this.#story.events);
@@ -421,6 +426,7 @@ class DrillRun {
       violations,
       ...((reliesOnLogs(map) || notChecked.length > 0) && { notChecked }),
       ...(outside.length > 0 && { outside }),
+      ...stubGaps([...this.#stubbedAtStart, ...stubbedIn(outside, this.#arena.kind)]),
       ...(replay !== undefined && { replay }),
       failovers,
       client,

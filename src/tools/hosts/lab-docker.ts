@@ -1,6 +1,5 @@
 /** `docker` on a lab host. A container with a lab host's name may be the user's real cluster, so the host is used. */
 import { hasCode } from '../../base/errors.js';
-import { printableLine } from '../../base/printable.js';
 import { otherServices } from '../../cluster/plan/containers.js';
 import { notice, print, report } from '../shared/terminal.js';
 import { parseCommandLine, type Command } from './docker/command-line.js';
@@ -9,13 +8,15 @@ import { inspect } from './docker/inspect.js';
 import { lifecycle } from './docker/lifecycle.js';
 import { logs } from './docker/logs.js';
 import { changeNetwork } from './docker/network.js';
+import { onlyReads } from './docker/only-reads.js';
 import { ownershipOf } from './docker/ownership.js';
+import { containersInProject, projectNameOf, skipOtherProject } from './docker/project-name.js';
 import { down, up } from './docker/project.js';
 import { listNetworks, ps } from './docker/ps.js';
-import { DockerError, unsupported, warnNotApplied, type Handler, type Request } from './docker/request.js';
+import { DockerError, unsupported, warnNotApplied, type Handler } from './docker/request.js';
 import { update } from './docker/restart-policy.js';
-import { routeOf } from './docker/route.js';
-import { enabledOf, isOtherProject, isSelected, projectNameOf, withEnvFiles } from './docker/selection.js';
+import { isLabsProject, routeOf } from './docker/route.js';
+import { enabledOf, isSelected, withEnvFiles } from './docker/selection.js';
 import { version } from './docker/version.js';
 import { leaveLab, refuseExit } from './lab-exit.js';
 import { runOwnScript } from './own-script.js';
@@ -51,24 +52,6 @@ const HANDLERS: Readonly<Record<Command, Handler>> = {
   'pull': skip,
 };
 
-/** These create the project that they name, or need no container. */
-const FOR_ANY_PROJECT: readonly Command[] = ['up', 'run', 'config', 'version', 'build', 'pull'];
-
-/**
- * The lab cannot know the name under which the user runs the project, so other commands still act on it. `down` could
- * delete its data, and scripts call that to clean up before their `up`.
- */
-function skipsOtherProject(request: Request): boolean {
-  const { program, command, here } = request;
-  if (!isOtherProject(request) || FOR_ANY_PROJECT.some((each) => each === command)) return false;
-  const name = projectNameOf(request);
-  const remedy = `the lab is ${here.lab.plan.compose?.name}. \`docker compose -p ${name} up -d\` renames it`;
-  if (command === 'down')
-    notice(printableLine(`${program}: down does nothing for the project ${name}, because ${remedy}`));
-  else warnNotApplied(request, [`the project name ${name}`], remedy);
-  return command === 'down';
-}
-
 /** lab/hosts-bin calls this with the program's name in front. */
 export async function main([program = 'docker', ...argv]: readonly string[]): Promise<void> {
   try {
@@ -86,17 +69,27 @@ export async function docker(program: string, argv: readonly string[], around: S
   const refuse = (reason: string, advice = ''): number => refuseExit(lab.dir, { program, argv }, reason, advice);
   try {
     const composeEnv = withEnvFiles(line, cwd, env);
-    const route = routeOf(line, lab.plan, await ownershipOf(line, lab.plan, cwd, composeEnv));
+    const ownership = await ownershipOf(line, lab.plan, cwd, composeEnv);
+    const route = routeOf(line, lab.plan, ownership);
     const ofOwn = route.type === 'machine' ? undefined : await runOwnScript(lab, program, argv);
     if (ofOwn !== undefined) return ofOwn;
     if (route.type === 'refused') return refuse(route.reason, route.advice);
     if (route.type === 'machine')
       return env.HALAB_REMOTE
         ? refuse('it could affect your own machine', 'Run it in `halab shell`, without ssh or exec.')
-        : leaveLab(lab, { program, argv, reachesCluster: route.reachesCluster });
-    const { command, containers } = route;
-    const request = { ...line, ...around, here, program, composeEnv, containers, supervisor: around.supervise(lab) };
-    if (skipsOtherProject(request)) return 0;
+        : leaveLab(lab, { program, argv, onlyReads: onlyReads(line) });
+    const { command } = route;
+    const routed = {
+      ...line,
+      ...around,
+      program,
+      composeEnv,
+      containers: route.containers,
+      supervisor: around.supervise(lab),
+    };
+    const request = { ...routed, project: await projectNameOf(routed) };
+    const containers = containersInProject(request, isLabsProject(ownership));
+    if (containers === undefined) return skipOtherProject(request);
     const files = new Set(containers.map(({ service }) => service?.file));
     const others = otherServices(lab.plan).filter((each) => files.has(each.file) && isSelected(request, each));
     const skipped = command === 'up' && line.targets.length === 0 ? others.map(({ name }) => name) : route.skipped;

@@ -1,18 +1,19 @@
 /** The one way in which ssh, scp, rsync, docker and their relatives reach the machine's program of that name. */
 import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { basename, delimiter, join } from 'node:path';
 import { LabError, messageOf } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
 import { shellWord } from '../../base/shell-word.js';
+import { shownCommand } from '../../base/shown/command.js';
 import type { UserScript } from '../../base/user-script.js';
 import { whereAmI, type Here } from '../../cluster/here.js';
-import { unlessInvalid } from '../../cluster/host-conf/describe-host.js';
 import type { Lab } from '../../cluster/plan/plan.js';
 import { machinePath } from '../../cluster/sandbox/ssh-path.js';
-import { runsText, updateChoice, type Consent } from '../../cluster/script-review.js';
+import { isInfrastructureTool } from '../../cluster/sandbox/system-links.js';
+import { runsText, updateChoice } from '../../cluster/script-review.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
-import { recordOutside, withoutSecrets } from '../../cluster/state/outside-record.js';
-import { permits } from '../../cluster/state/script-choice.js';
+import { recordOutside } from '../../cluster/state/outside-record.js';
+import { hasConsentToLeave, hasDeclined, permits, readScriptChoice } from '../../cluster/state/script-choice.js';
 import { consentOf } from '../shared/script-consent.js';
 import { notice, report } from '../shared/terminal.js';
 import { kubectlReads } from './kubectl-request.js';
@@ -32,9 +33,7 @@ export interface Exit {
   readonly argv: readonly string[];
   /** The hosts that it would contact. Absent if halab does not read this program's arguments. */
   readonly destinations?: readonly string[];
-  /** It would reach the cluster, although it names none of its hosts. */
-  readonly reachesCluster?: boolean;
-  /** It changes nothing, so the names in it do not matter. */
+  /** It only reads, builds or pulls, so it needs no consent. */
   readonly onlyReads?: boolean;
 }
 
@@ -47,6 +46,7 @@ export async function main([program = '', ...argv]: readonly string[]): Promise<
 
 async function otherClient(exit: Exit): Promise<number> {
   const { HALAB_DIR: dir, HALAB_HOST: host, HALAB_ID: role, HALAB_FENCE_SCRIPT: isFencing } = process.env;
+  if (isInfrastructureTool(exit.program)) return leaveLab(requireLab().lab, exit);
   if (exit.program !== 'kubectl') {
     // Any operand may be the host.
     const destinations = exit.argv.flatMap((word) => HOST_IN_OPERAND.exec(word)?.[1] ?? []);
@@ -78,39 +78,42 @@ export function requireLab(): Here {
   });
 }
 
-/** A path in the lab contains its host's name, but does not address that host. */
-function withoutLabPaths(word: string, dir: string): string {
-  // No argument contains a NUL, so it can mark where such a path begins.
-  const marked = word.replaceAll(`${dir}/`, '\0');
-  return marked.replace(/\0[^\s:,;]*/g, '');
-}
-
 /** An answer covers this program for these hosts, or else exactly this command line. */
-async function scriptOf(lab: Lab, exit: Exit): Promise<UserScript> {
-  const { namedHosts, wordsNamingHosts } = await import('../../cluster/named-hosts.js');
-  const { program, argv, destinations = [] } = exit;
-  const known = await namedHosts(lab).catch(unlessInvalid);
-  const words = argv.map((word) => withoutLabPaths(word, lab.dir));
-  const named = known && wordsNamingHosts(known, words, destinations);
-  // If the files are invalid, any word may name one of the cluster's hosts.
-  const mayNameClusterHost = named === undefined || named.length > 0;
-  const mayChangeCluster = !exit.onlyReads && (mayNameClusterHost || exit.reachesCluster);
-  const kind = mayChangeCluster ? 'cluster' : 'ssh';
-  if (destinations.length === 0) return { kind, command: withoutSecrets(lineOf(exit)) };
-  return { kind, command: [program, ...new Set([...destinations, ...(named ?? [])])].join(' ') };
+function scriptOf(exit: Exit): UserScript {
+  const { program, destinations = [] } = exit;
+  if (destinations.length === 0) return { kind: 'ssh', command: lineOf(exit) };
+  return { kind: 'ssh', command: [program, ...new Set(destinations)].join(' ') };
 }
 
-const isInstalled = ({ program }: Exit): boolean =>
-  machinePath(process.env).some((dir) => existsSync(join(dir, program)));
+/** A fence agent or virsh without arguments reads its commands from the standard input, and ssh takes any word as a host. */
+function contactsNothing({ program, argv, destinations }: Exit): boolean {
+  const line = argv.join(' ');
+  if (isInfrastructureTool(program)) return line === '--version' || line === '--help';
+  return LOCAL.test(line) && !destinations?.some((name) => /^\w/.test(name));
+}
 
-/** Obtains the decision, announces a command that leaves, and records it for the reports. */
-async function mayLeave(lab: Lab, exit: Exit, consent: Consent): Promise<boolean> {
-  const script = await scriptOf(lab, exit);
-  const runs = permits(await updateChoice(lab.dir, [script], { ...consent, warn: () => {} }), script);
-  if (runs && !isInstalled(exit)) return true;
-  if (runs) consent.warn(runsText(script));
-  recordOutside(lab.dir, lineOf(exit), runs ? 'ran' : 'stubbed');
-  return runs;
+/** The path by which a script has called the program (lab/host/calls.bash). */
+function calledPath({ program }: Exit): string | undefined {
+  const path = process.env.HALAB_PROGRAM ?? '';
+  return isInfrastructureTool(program) && basename(path) === program && existsSync(path) ? path : undefined;
+}
+
+const isInstalled = (exit: Exit): boolean =>
+  calledPath(exit) !== undefined || machinePath(process.env).some((dir) => existsSync(join(dir, exit.program)));
+
+async function mayLeave({ dir }: Lab, exit: Exit): Promise<boolean> {
+  if (exit.onlyReads) return !hasDeclined(readScriptChoice(dir));
+  const [script, { ask }] = [scriptOf(exit), consentOf()];
+  const asked = exit.destinations?.length ? { ...script, source: 'with any arguments' } : script;
+  return permits(await updateChoice(dir, [asked], ask && { ask, warn: () => {} }), script);
+}
+
+/** The kernel restricts the connections of a shell that was opened without consent, until that shell ends. */
+function confinementText(lab: Lab): string {
+  const shell = labCommand(lab, 'shell --scripts run');
+  return hasConsentToLeave(readScriptChoice(lab.dir))
+    ? 'this shell was opened without consent, so it cannot connect outside the lab. Repeat the command in a new one.'
+    : `this shell cannot connect outside the lab. \`--scripts run\` allows that, as in \`${shell}\`.`;
 }
 
 /** Resolves with the exit code, which is 0 for a stub. */
@@ -123,21 +126,31 @@ export async function leaveLab(lab: Lab, exit: Exit): Promise<number> {
     notice(`${exit.program}: Could not resolve hostname ${unknown}. Type one of ${names}, or add it to /etc/hosts.`);
     return FAILED;
   }
-  const contactsNothing = LOCAL.test(exit.argv.join(' '));
-  if (contactsNothing || (await mayLeave(lab, exit, consentOf()))) return runOnMachine(exit);
-  notice(`${exit.program}: stubbed, not run: ${withoutSecrets(lineOf(exit))}`);
-  notice(`  It would leave the lab. \`${labCommand(lab, 'up --scripts run')}\` allows that.`);
-  return 0;
+  if (contactsNothing(exit)) return runOnMachine(exit);
+  if (!(await mayLeave(lab, exit))) {
+    recordOutside(lab.dir, lineOf(exit), 'stubbed');
+    notice(`${exit.program}: stubbed, not run: ${shownCommand(lineOf(exit))}`);
+    notice(`  It would leave the lab. \`${labCommand(lab, 'shell --scripts run')}\` allows that.`);
+    return 0;
+  }
+  if (!isInstalled(exit)) return runOnMachine(exit);
+  notice(`halab: warning: ${runsText(scriptOf(exit))}`);
+  recordOutside(lab.dir, lineOf(exit), 'ran');
+  const code = await runOnMachine(exit);
+  if (code !== 0 && process.env.HALAB_TCP_CONFINED === '1') notice(`halab: ${confinementText(lab)}`);
+  return code;
 }
 
 /** Without a decision, so only for a command that stays on this machine. */
-export async function runOnMachine({ program, argv }: Exit): Promise<number> {
+export async function runOnMachine(exit: Exit): Promise<number> {
+  const { program, argv } = exit;
   const { execa } = await import('execa');
   // In a lab's shell, the wrapper applies the host's table to the local paths of a copy.
   const wrapper = join(process.env.HALAB_COMMANDS ?? '/dev/null', program);
-  const file = (program === 'scp' || program === 'rsync') && existsSync(wrapper) ? wrapper : program;
+  const file =
+    (program === 'scp' || program === 'rsync') && existsSync(wrapper) ? wrapper : (calledPath(exit) ?? program);
   // The program may be a script, which BASH_ENV would lead back here.
-  const env = { PATH: machinePath(process.env).join(delimiter), BASH_ENV: '' };
+  const env = { PATH: machinePath(process.env).join(delimiter), BASH_ENV: '', HALAB_PROGRAM: '' };
   const ended = await execa(file, argv, { env, stdio: 'inherit', reject: false });
   if (ended.exitCode !== undefined || ended.signal !== undefined) return ended.exitCode ?? FAILED;
   notice(`${program}: ${messageOf(ended.cause)}`);

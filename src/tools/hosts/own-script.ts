@@ -36,7 +36,9 @@ export async function runOwnScript(lab: Lab, program: string, argv: readonly str
   const choice = await updateChoice(lab.dir, [asked], wasInPath ? undefined : { ...consentOf(), warn: () => {} });
   if (!permits(choice, script)) {
     const advice = `\`${labCommand(lab, 'up --scripts run')}\` allows it`;
-    if (!wasInPath) notice(`${program}: using the lab's ${program}, not the ${scriptText(script)}; ${advice}`);
+    if (wasInPath) return undefined;
+    notice(`${program}: using the lab's ${program}, not the ${scriptText(script)}; ${advice}`);
+    recordOutside(lab.dir, scriptText(script), 'stubbed');
     return undefined;
   }
   notice(`halab: warning: ${runsText(script)}`);

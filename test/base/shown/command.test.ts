@@ -55,9 +55,12 @@ test.each(HIDDEN)('%s is shown as %s', (line, expected) => {
   }
 });
 
-test.each(['/K7MDENG/bPxRfiCY', 'c2VjcmV0MQ==', "'$uper'", 'p@ss:word'])('%s is not taken for a harmless form', (word) => {
-  expect(shownCommand(`own-fence ${word}`)).toBe('own-fence <redacted>');
-});
+test.each(['/K7MDENG/bPxRfiCY', 'c2VjcmV0MQ==', "'$uper'", 'p@ss:word'])(
+  '%s is not taken for a harmless form',
+  (word) => {
+    expect(shownCommand(`own-fence ${word}`)).toBe('own-fence <redacted>');
+  },
+);
 
 test("a program's output loses the hidden arguments that it repeats", () => {
   const hidden = hiddenIn('own-fence -u "admin:Hunter2" --host m1');

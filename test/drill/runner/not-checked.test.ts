@@ -61,7 +61,7 @@ test.each([
 ])('%s, with Apache as %s: %s', async (expectation, apache, outcome) => {
   const result = await run([expectation], { apache });
   expect(outcomeOf(result)).toBe(outcome);
-  expect(result.verdict).toBe(outcome === 'failed' ? 'failed' : 'passed');
+  expect(result.verdict).toBe({ 'failed': 'failed', 'not checked': 'inconclusive' }[outcome] ?? 'passed');
 });
 
 test("a run of halab's own roles has no new fields", async () => {
@@ -85,6 +85,7 @@ test('every report shows what was not checked, and the unknown phases', async ()
     ['catchUp', 2400],
   ]);
   const text = plainReport(result).replace(/\s+/g, ' ');
+  expect([result.verdict, text]).toEqual(['inconclusive', expect.stringMatching(/^INCONCLUSIVE/)]);
   expect(text).toContain(`not checked ReplyLost does not occur: ${reason}`);
   expect(text).toContain('1 of 2 expectations passed, 1 not checked');
   expect(text).toContain('not checked: 6 invariants');
@@ -93,6 +94,7 @@ test('every report shows what was not checked, and the unknown phases', async ()
   const xml = junitXml([result]);
   expect(xml).toMatch(/name="line 8: ReplyLost does not occur".*\n\s*<skipped message="not checked: Apache/);
   expect(xml).toMatch(/name="invariant PromiseKept".*\n\s*<skipped /);
+  expect(xml).toContain('<error type="inconclusive"');
   expect(xml).not.toContain('electMs');
   expect(markdown(result)).toContain(`## Not checked\n\n- ReplyLost does not occur: ${reason}`);
   expect(markdown(result)).toContain('| unknown | unknown |');

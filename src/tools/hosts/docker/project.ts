@@ -18,7 +18,7 @@ import {
   type Handler,
   type Request,
 } from './request.js';
-import { checkEnvFiles, projectNameOf } from './selection.js';
+import { checkEnvFiles } from './selection.js';
 
 /** Runs `halab up` if a NameNode of these containers is not formatted. */
 async function formatIfNeeded({ supervisor }: Request, containers: readonly Container[]): Promise<void> {
@@ -65,7 +65,7 @@ export async function withPlanOf(request: Request): Promise<Request> {
       );
     scales.set(service, Number(count));
   }
-  const name = projectNameOf(request) ?? plan.compose?.name ?? '';
+  const name = request.project ?? plan.compose?.name ?? '';
   if (plan.compose === undefined || (name === plan.compose.name && scales.size === 0)) return request;
   if (!/^[a-z\d][a-z\d_-]*$/.test(name)) throw new DockerError(`invalid project name "${name}"`);
   const files = request.containers.map(({ service }) => service?.file);

@@ -11,6 +11,8 @@ export interface Request extends CommandLine, Surroundings {
   readonly program: string;
   /** With the variables of Compose's `--env-file`. */
   readonly composeEnv: NodeJS.ProcessEnv;
+  /** The Compose project that it names. Undefined if that is whichever the lab has. */
+  readonly project: string | undefined;
   readonly supervisor: Supervisor;
   /** Those that it names. For Compose without a service, all that its profiles enable. */
   readonly containers: readonly Container[];

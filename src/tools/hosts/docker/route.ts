@@ -1,11 +1,10 @@
 /** Whether a command line of docker is for the lab, is refused, or is for the machine's other containers. Pure. */
 import type { Container } from '../../../cluster/plan/containers.js';
-import { withDependencies } from '../../../config/compose/project.js';
 import type { Command, CommandLine } from './command-line.js';
 import { namesOf, untagged, type Names, type Scope } from './names.js';
 
 export type Route =
-  | { readonly type: 'machine'; readonly reachesCluster: boolean }
+  | { readonly type: 'machine' }
   | { readonly type: 'refused'; readonly reason: string; readonly advice: string }
   /** `skipped` are the project's other services among the targets. */
   | {
@@ -17,9 +16,11 @@ export type Route =
 
 /**
  * What the files of a Compose command are: the lab's, one of its two files, others that may have the same services, or
- * neither. `cluster`: the lab has no project, and the files have services with the names of its hosts.
+ * neither.
  */
-export type Ownership = 'lab' | 'first file' | 'second file' | 'similar' | 'cluster' | 'other';
+export type Ownership = 'lab' | 'first file' | 'second file' | 'similar' | 'other';
+
+export const isLabsProject = (ownership: Ownership): boolean => ownership !== 'similar' && ownership !== 'other';
 
 const ADVICE = 'A lab has up, start, stop, kill, restart, pause, unpause, down, exec, run, cp, logs, ps and inspect.';
 const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
@@ -37,7 +38,7 @@ const ALTERNATIVES: readonly (readonly [RegExp, string])[] = [
 const FOR_ALL = /^(down|kill|pause|restart|start|stop|unpause)$/;
 const FOR_ALL_OF_PROJECT = /^(events|stats|stack)$|prune$/;
 
-const MACHINE: Route = { type: 'machine', reachesCluster: false };
+const MACHINE: Route = { type: 'machine' };
 
 const refused = (reason: string, advice: string): Route => ({ type: 'refused', reason, advice });
 
@@ -74,7 +75,7 @@ function isForOtherImages({ isCompose, command, options }: CommandLine, { all }:
 }
 
 /** A Compose command for the lab's project, none of whose targets is in the lab. */
-function ofProject(line: CommandLine, names: Names, { compose }: Scope, ownership: Ownership): Route {
+function ofProject(line: CommandLine, names: Names, ownership: Ownership): Route {
   // In `up --exit-code-from tests`, the service is the value of an option, and all services start.
   const values = line.unknown.flatMap((it) =>
     it.startsWith('--') ? line.words.filter((_, at) => line.words[at - 1] === it) : [],
@@ -86,10 +87,7 @@ function ofProject(line: CommandLine, names: Names, { compose }: Scope, ownershi
     `there is no such service: ${names.foreign}`,
     '`docker compose config --services` lists them.',
   );
-  if (names.foreign !== undefined) return forLab(line, names, [], problem);
-  // Compose would also act on the services that these depend on.
-  const needed = withDependencies(compose, line.targets);
-  return { type: 'machine', reachesCluster: names.all.some(({ service }) => needed.includes(service?.name ?? '')) };
+  return names.foreign === undefined ? MACHINE : forLab(line, names, [], problem);
 }
 
 /** Any other command without a target in the lab. `isProject`: the lab stands for all of the machine's containers. */
@@ -110,14 +108,14 @@ function withoutTarget(line: CommandLine, names: Names, isProject: boolean): Rou
     );
   if (isProject && command === undefined && (usesResource || FOR_ALL_OF_PROJECT.test(name)))
     return forLab(line, names, []);
-  return { type: 'machine', reachesCluster: usesResource };
+  return MACHINE;
 }
 
 export function routeOf(line: CommandLine, scope: Scope, ownership: Ownership): Route {
   const { isCompose, name, command } = line;
   const names = namesOf(line, scope);
   const { found, foreign } = names;
-  const isLabs = ['lab', 'first file', 'second file'].includes(ownership);
+  const isLabs = isLabsProject(ownership);
   const isProject = isCompose ? isLabs : scope.compose !== undefined;
   if (!isCompose && /^(create|image.*|run)$/.test(name)) return withImage(line, names);
   const isForImage = command === 'build' || command === 'pull';
@@ -128,12 +126,8 @@ export function routeOf(line: CommandLine, scope: Scope, ownership: Ownership): 
     const problem = refused(`it names both a lab host and the container ${foreign}`, 'Use two commands.');
     return forLab(line, names, found, foreign === undefined ? undefined : problem);
   }
-  if (isLabs) return ofProject(line, names, scope, ownership);
-  if (ownership !== 'similar') {
-    const route = withoutTarget(line, names, isProject);
-    const startsAll = ownership === 'cluster' && line.targets.length === 0 && /^(up|create|rm|watch)$/.test(name);
-    return route.type === 'machine' && startsAll ? { ...route, reachesCluster: true } : route;
-  }
+  if (isLabs) return ofProject(line, names, ownership);
+  if (ownership !== 'similar') return withoutTarget(line, names, isProject);
   return refused(
     `it does not use the lab's Compose file, ${scope.compose?.files[0]}`,
     'Name that file with -f, or give the lab another with `halab up --compose FILE`.',

@@ -1,4 +1,4 @@
-/** What Compose's `-p`, `--profile` and `--env-file`, and their variables, select of the lab's project. */
+/** What Compose's `--profile` and `--env-file`, and their variables, select of the lab's project. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -48,18 +48,6 @@ export async function checkEnvFiles({ here, env, composeEnv }: Request): Promise
       `way to apply --env-file, which changes the service ${changed}`,
       'Export its variables before `halab up` and `halab shell`.',
     );
-}
-
-/** The project that the command names, if any. */
-export const projectNameOf = ({ globals, composeEnv }: Request): string | undefined =>
-  (globals.last('project-name') || composeEnv.COMPOSE_PROJECT_NAME)?.toLowerCase() || undefined;
-
-/** Whether the command means the lab's files under another name. */
-export function isOtherProject(request: Request): boolean {
-  const [name, { compose }] = [projectNameOf(request), request.here.lab.plan];
-  if (!request.isCompose || compose === undefined || name === undefined || name === compose.name) return false;
-  const { containers } = request;
-  return containers.length === 0 || containers.some(({ service }) => service?.project !== name);
 }
 
 export const isSelected = ({ globals, composeEnv, here }: Request, service: ComposeService | undefined): boolean =>
