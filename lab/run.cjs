@@ -36,6 +36,20 @@ if (process.stdout.isTTY) {
 // Nothing is left to do by then, and the system frees the heap more quickly than Node does.
 process.once('beforeExit', () => process.listenerCount('beforeExit') === 0 && process.exit());
 
+/** The programs that read a configuration as Apache's commands of the same name do. */
+const OF_APACHE = /^(hadoop|hdfs|(start|stop)-dfs|zk-(cleanup|cli|initialize|server))$/;
+
+/** Moves a leading `--scripts MODE` to the environment, where daemons inherit it (src/cluster/state/script-choice.ts). */
+function withoutScriptsOption(argv) {
+  if (argv[0] !== '--scripts') return argv;
+  if (argv[1] !== 'run' && argv[1] !== 'stub') {
+    console.error(`--scripts ${argv[1] ?? ''}: expected run or stub`);
+    process.exit(2);
+  }
+  process.env.HALAB_SCRIPTS_OPTION = argv[1];
+  return argv.slice(2);
+}
+
 /** `name` is a program of lab/build/bundle.mjs that exports `main(argv)`. */
 async function run(name, argv = process.argv.slice(2)) {
   if (needsLabsNode) return require('./other-node.cjs')(labsNode);
@@ -51,7 +65,7 @@ async function run(name, argv = process.argv.slice(2)) {
     }
   }
   const { main } = require(program);
-  await main(argv);
+  await main(OF_APACHE.test(name) ? withoutScriptsOption(argv) : argv);
 }
 
 exports.run = run;

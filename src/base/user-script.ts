@@ -25,7 +25,6 @@ export interface SourceLine {
 /** Whether the script may run. If not, the caller behaves as if it had succeeded. */
 export type ScriptPolicy = (script: UserScript) => boolean;
 
-export const RUN_SCRIPTS: ScriptPolicy = () => true;
 export const STUB_SCRIPTS: ScriptPolicy = () => false;
 
 export const SCRIPT_MODES = ['run', 'stub'] as const;

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir, type } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { RUN_SCRIPTS, STUB_SCRIPTS } from '../../src/base/user-script.js';
+import { STUB_SCRIPTS } from '../../src/base/user-script.js';
 import { ShellVariables } from '../../src/config/env-assignments.js';
 import { afterEnvFiles, stubAndReport } from '../../src/config/env-files.js';
 
@@ -39,7 +39,7 @@ describe('assignments', () => {
     const letters = (env) => Object.entries(env).filter(([name]) => /^([A-Z]|KEPT)$/.test(name));
     const evaluated = await afterEnvFiles([fileWith(ASSIGNMENTS)], ['KEPT'], ENV, () => expect.unreachable());
     // The last line forces bash to read the file.
-    const sourced = await afterEnvFiles([fileWith(`${ASSIGNMENTS}cd .\n`)], ['KEPT'], ENV, RUN_SCRIPTS);
+    const sourced = await afterEnvFiles([fileWith(`${ASSIGNMENTS}cd .\n`)], ['KEPT'], ENV, () => true);
     expect(Object.fromEntries(letters(evaluated))).toEqual(Object.fromEntries(letters(sourced)));
     expect(evaluated).toMatchObject({ H: 'hidden-hiddenx', L: '', V: 'second', Y: type(), KEPT: 'unexported' });
     expect(letters(evaluated)).toHaveLength(24);
@@ -95,7 +95,7 @@ describe('what needs a shell', () => {
   });
 
   test('is run where the policy allows it', async () => {
-    const env = await afterEnvFiles([fileWith('IFS=:\nexport A=$(echo out)\n')], [], ENV, RUN_SCRIPTS);
+    const env = await afterEnvFiles([fileWith('IFS=:\nexport A=$(echo out)\n')], [], ENV, () => true);
     expect(env).toMatchObject({ A: 'out', SET: 'set' });
   });
 });

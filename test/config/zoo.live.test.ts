@@ -3,7 +3,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { RUN_SCRIPTS } from '../../src/base/user-script.js';
 import { LabError } from '../../src/base/errors.js';
 import { loadZooConfig, systemProperties, zooEnvironment } from '../../src/config/zoo.js';
 import { lay, nameOf, ZOO_CASES } from './zoo-cases.js';
@@ -174,7 +173,7 @@ describe('files of a machine', () => {
         'N=3\nSERVER_JVMFLAGS="-Da=$((N + 1)) $SERVER_JVMFLAGS"\necho noise\n',
       );
       writeFileSync(join(root, 'java.env'), 'export JVMFLAGS="-Xmx2g -Db=$ZOOCFGDIR"\nZOO_LOG_DIR=/var/log/zk\n');
-      const env = await zooEnvironment({ PATH: process.env['PATH'], SERVER_JVMFLAGS: '-Dc=1' }, root, RUN_SCRIPTS);
+      const env = await zooEnvironment({ PATH: process.env['PATH'], SERVER_JVMFLAGS: '-Dc=1' }, root, () => true);
       expect(env['ZOO_LOG_DIR']).toBe('/var/log/zk');
       expect([...systemProperties(env)].map(([name, { value }]) => `${name}=${value}`)).toEqual([
         'a=4',
@@ -190,7 +189,7 @@ describe('files of a machine', () => {
 
     test('one that ends the shell is refused by name', async () => {
       writeFileSync(join(root, 'java.env'), 'echo "no such thing" >&2\nexit 4\n');
-      await expect(zooEnvironment({ PATH: process.env['PATH'] }, root, RUN_SCRIPTS)).rejects.toThrow(
+      await expect(zooEnvironment({ PATH: process.env['PATH'] }, root, () => true)).rejects.toThrow(
         /java\.env: cannot be run: no such thing/,
       );
     });

@@ -8,6 +8,7 @@ import type { Exec } from '../../host/host.js';
 import { hostsCommandsDir, ownSsh, pathOfOwnSsh, WRAPPED_CALL } from './ssh-path.js';
 
 const MAX_TIMER_MS = 2 ** 31 - 1;
+const NOT_PERMITTED = 126;
 
 /** `env` is the environment that `exec` gives its children. */
 export function labExec(exec: Exec, mayRun: ScriptPolicy, env: NodeJS.ProcessEnv): Exec {
@@ -29,6 +30,18 @@ export function labExec(exec: Exec, mayRun: ScriptPolicy, env: NodeJS.ProcessEnv
       for (const line of stdout) command.onStdout(line);
       if (sleepMs > 0) await sleep(Math.min(sleepMs, MAX_TIMER_MS));
       return { exitCode };
+    },
+  };
+}
+
+/** The same outside a lab. The old active is real there, so a fence that may not run fails instead of being stubbed. */
+export function machineExec(exec: Exec, mayRun: ScriptPolicy): Exec {
+  return {
+    async run(command): ReturnType<Exec['run']> {
+      const text = command.args.at(-1) ?? command.file;
+      const isAllowed =
+        command.file === 'ssh' || modelCommand(text).isTrivial || mayRun({ kind: 'fence', command: text });
+      return isAllowed ? exec.run(command) : { exitCode: NOT_PERMITTED };
     },
   };
 }

@@ -2,7 +2,7 @@
 import { isatty } from 'node:tty';
 import { printableLine } from '../../base/printable.js';
 import { shownCommand } from '../../base/shown/command.js';
-import { RUN_SCRIPTS, type ScriptMode, type ScriptPolicy, type UserScript } from '../../base/user-script.js';
+import type { ScriptMode, ScriptPolicy, UserScript } from '../../base/user-script.js';
 import { recordOutside } from './outside-record.js';
 import { readStateFile, writeStateFile } from './state-file.js';
 import { scriptsFile } from './state-dir.js';
@@ -93,16 +93,21 @@ export function labScripts(dir: string): ScriptPolicy {
 export const hasTerminal = (): boolean => isatty(0) && isatty(2);
 
 /**
- * The policy of a role or an Apache command with this environment. Outside a lab every script runs, as with Apache's
- * programs. In a lab, only what the stored decision covers runs.
+ * The policy of a role or an Apache command with this environment. The command's own `--scripts` decides, or else the
+ * lab's stored decision. Outside a lab there is none.
  */
 export function processScripts(env: NodeJS.ProcessEnv, warn: (text: string) => void): ScriptPolicy {
-  const dir = env.HALAB_DIR;
-  if (dir === undefined || dir === '') return RUN_SCRIPTS;
+  const { HALAB_DIR: dir, HALAB_SCRIPTS_OPTION: option } = env;
+  if (!dir)
+    return (script) => {
+      if (option !== 'run')
+        warn(`The ${scriptText(script)} was not run. To run it, put --scripts run before the other arguments.`);
+      return option === 'run';
+    };
   const isRole = env.HALAB_ID !== undefined;
   const allows: ScriptPolicy = (script) => {
     const choice = readScriptChoice(dir);
-    if (permits(choice, script)) return true;
+    if (option ? option === 'run' : permits(choice, script)) return true;
     // Every command reads the env files, and `halab up` has reported them.
     if (isRole || script.kind !== 'env-file' || !choice?.announced.includes(scriptKey(script)))
       warn(`Stubbed ${scriptText(script)}: it was not run. Use \`halab up --scripts run\` to run it.`);

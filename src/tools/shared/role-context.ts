@@ -13,7 +13,7 @@ import { namesOf, SHARED_ADDRESS, sharedHosts, storedHosts } from '../../cluster
 import { Boundary } from '../../cluster/sandbox/boundary.js';
 import { confinedNet } from '../../cluster/sandbox/confined-net.js';
 import { readHostsFile } from '../../cluster/state/hosts-file.js';
-import { labExec } from '../../cluster/sandbox/lab-exec.js';
+import { labExec, machineExec } from '../../cluster/sandbox/lab-exec.js';
 import { hostSetup } from '../../config/package-root.js';
 import { processScripts } from '../../cluster/state/script-choice.js';
 import { isByHand, isKerberized, logFile, stateDir } from '../../cluster/state/state-dir.js';
@@ -190,8 +190,9 @@ export function hostFor(context: RoleContext, id: string, options: HostOptions =
       : {}),
   });
   const { boundary, env } = context;
-  if (boundary === undefined) return host;
   const warn = options.quiet === true ? warnOnce : (text: string) => host.log.warn(text);
+  if (boundary === undefined)
+    return Object.freeze<LiveHost>({ ...host, exec: machineExec(host.exec, processScripts(env, warn)) });
   if (options.reachesAnyHost === true)
     return Object.freeze<LiveHost>({ ...host, net: confinedNet(host.net, boundary.forAnyHost(), warn) });
   return Object.freeze<LiveHost>({
