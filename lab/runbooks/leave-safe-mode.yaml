@@ -2,7 +2,7 @@ title: Leave manual or low-space safe mode
 when: >-
   A NameNode rejects writes because safe mode was entered manually and the maintenance is over, or because its disk was
   nearly full and now has space. This is not for a NameNode that waits for block reports: it would then treat the
-  unreported blocks as missing.
+  unreported blocks as missing. Nor is it for one that restore-formatted-journal has left in safe mode.
 impact: None.
 limits: {writes: continue, promotions: 0}
 choices: [AFFECTED_ID]
@@ -28,6 +28,21 @@ preconditions:
         reserved=$(hdfs getconf -confKey dfs.namenode.resource.du.reserved) && df -Pk "$NAME_DIR" "$EDITS_DIR" |
           awk -v reserved="$reserved" 'BEGIN {unit = index("kmgt", tolower(substr(reserved, length(reserved))))}
             NR > 1 && $4 * 1024 <= reserved * 1024 ^ unit {low = 1} END {exit low || NR < 2}'
+  # A standby sets aside the replicas that it cannot explain, and an active NameNode schedules their deletion.
+  - do: >-
+      Unless another NameNode is active, check that this one is, and that it has no block to delete. Otherwise safe mode
+      may be all that protects newer blocks from a restored or outdated namespace.
+    checks: safe mode does not protect blocks from an outdated namespace
+    on: namenode
+    if: |-
+      state=$(hdfs haadmin -ns "$NAMESERVICE" -getServiceState "$THIS_ID")
+      if test "$state" = active; then
+        curl -fsS "${WEB_SCHEME:-http}://$THIS_HTTP/jmx?qry=Hadoop:service=NameNode,name=FSNamesystemState" |
+          awk '/"PendingDeletionBlocks"/ {none = $3 + 0 == 0} END {if (!none) print "blocks wait for their deletion"; exit none}'
+      else
+        ! hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep ' active *$' > /dev/null && echo 'no NameNode is active'
+      fi
+    run: {consent: NAMESPACE_IS_CURRENT}
 repair:
   - title: Leave safe mode on that NameNode only
     do: Leave safe mode. Without -fs, the command would also end the other NameNodes' wait for block reports.

@@ -113,6 +113,46 @@ preconditions:
       confirm: |-
         files=$(ls "$EDITS_DIR/current") && echo "$files" | grep -E '^edits_(inprogress_)?[0-9]' | tr -c '0-9\n' ' ' |
           awk -v open="$OPEN_SEGMENT" 'BEGIN {sub(/.*_/, "", open)} $1 + 0 > open + 0 {later = 1} END {exit later}'
+  # A ZKFC writes the breadcrumb before it promotes its NameNode. The previous step has cleared one that still has its
+  # directory, and one that has edits in the new namespace was elected after the format.
+  - do: >-
+      If ZooKeeper's breadcrumb names this NameNode as the last active one, check that it was elected only after the
+      format. Otherwise it was active after $ACTIVE_ID, which lacks its edits and would have its blocks deleted. A person
+      must decide: find its name directory, or copy the newer blocks from every DataNode and accept the loss of their files.
+    checks: ZooKeeper shows no later active NameNode
+    on: other-namenodes
+    if: |-
+      parent=$(for suffix in ".$NAMESERVICE.$THIS_ID" ".$NAMESERVICE" ''; do
+        hdfs getconf -confKey "ha.zookeeper.parent-znode$suffix" 2> /dev/null && break
+      done) && zkCli.sh -server "$ZK_QUORUM" get "$parent/$NAMESERVICE/ActiveBreadCrumb" 2>&1 | tr -d '\n' |
+        LC_ALL=C grep -acE "$(printf '\022')[^[:alnum:]]?$THIS_ID$(printf '\032')"
+    run:
+      confirm: |-
+        { grep -sFx "blockpoolID=$BLOCK_POOL_ID" "$NAME_DIR/current/VERSION" ||
+          find "$EDITS_DIR/current" -name 'edits_*[0-9]' | grep .; }
+      summary: look for the old namespace here, or for edits since the format
+      proves: no-later-active
+  # Each later election overwrites the breadcrumb, also one that $ACTIVE_ID wins after a restart.
+  - do: >-
+      Check that the breadcrumb names $ACTIVE_ID, and is older than its last edit. Otherwise ZooKeeper cannot tell which
+      NameNode was active before the format. Then look for "Successfully transitioned" in the log of every ZKFC.
+    checks: $ACTIVE_ID was the last active NameNode
+    on: active
+    if: |-
+      parent=$(for suffix in ".$NAMESERVICE.$ACTIVE_ID" ".$NAMESERVICE" ''; do
+        hdfs getconf -confKey "ha.zookeeper.parent-znode$suffix" 2> /dev/null && break
+      done); znode="$parent/$NAMESERVICE/ActiveBreadCrumb"
+      written=$(TZ=UTC zkCli.sh -server "$ZK_QUORUM" stat "$znode" 2>&1 | sed -n 's/^mtime = //p')
+      if test -z "$written"; then
+        echo "$znode is missing, or cannot be read"
+      elif ! zkCli.sh -server "$ZK_QUORUM" get "$znode" 2>&1 | tr -d '\n' |
+        LC_ALL=C grep -acE "$(printf '\022')[^[:alnum:]]?$ACTIVE_ID$(printf '\032')" > /dev/null; then
+        echo "$znode of $written does not name $ACTIVE_ID, or cannot be read"
+      else
+        ! find "$EDITS_DIR/current" -name "$OPEN_SEGMENT" -newermt "$written" | grep -q . &&
+          echo "$znode of $written is newer than the last edit of $ACTIVE_ID"
+      fi
+    run: {consent: WAS_LAST_ACTIVE}
   - use: other-journals-take-edits
   - use: active-rpc-is-right
   - use: zkfc-runs
@@ -188,6 +228,14 @@ repair:
       - {check: 'hdfs dfsadmin -fs "hdfs://$ACTIVE_RPC" -safemode get', prints: Safe mode is ON}
   - *no-newer-image
   - *no-newer-block
+  - do: List the data directories that could not be compared. Mount each again, or confirm that its newer blocks may be lost.
+    on: datanodes
+    together: true
+    if: |-
+      echo "$DATA_DIRS" | tr , '\n' | while read -r dir; do
+        test -r "$dir/current/VERSION" || echo "$THIS_HOST:$dir"
+      done | grep .
+    run: {consent: UNSEEN_MAY_BE_LOST}
   # The other NameNodes were stopped before this one started, so a report since then has gone to it.
   - do: >-
       Wait until the DataNode has sent a block report to $ACTIVE_ID. Restart one that does not, because it may have
@@ -218,12 +266,12 @@ repair:
   # A standby sets aside each reported replica that its namespace does not explain. The time since it loaded edits shows
   # when the cache of its metrics has been refreshed.
   - do: >-
-      If a live DataNode is not in DATANODE_HOSTS, check that none has reported a replica that the namespace does
+      If a live DataNode was not compared, check that none has reported a replica that the namespace does
       not explain. If the number is not 0, a person must decide: run the page's comparison on the other DataNodes.
     checks: no unlisted DataNode disagrees
     on: active
     if: |-
-      listed=$(echo "$DATANODE_HOSTS" | tr , '\n' | while read -r host; do
+      listed=$(echo "$DATANODE_HOSTS" | tr , '\n' | grep -vFx "$(echo "$LOST_HOSTS" | tr , '\n')" | while read -r host; do
         printf '"%s:\n"%s.\n' "$host" "$host" && getent ahosts "$host" | sed -E 's/^([^ ]*).*/"\1:/'
       done) && curl -fsS "${WEB_SCHEME:-http}://$ACTIVE_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::LiveNodes" |
         tr '}' '\n' | grep xferaddr | grep -vF "$listed"
@@ -233,6 +281,25 @@ repair:
           first=$(curl -fsS "$bean" | grep MillisSinceLastLoadedEdits) &&
           while curl -fsS "$bean" | grep -qFx "$first"; do sleep 1; done &&
           curl -fsS "$bean" | awk '/"PendingDataNodeMessageCount"/ {print; none = $3 + 0 == 0} END {exit !none}'
+  # DeadNodes also has the hosts of dfs.hosts that have never registered.
+  - do: >-
+      List the DataNodes whose disks were not compared. Run the page's comparison on each, or confirm that its newer
+      blocks may be lost.
+    on: active
+    if: |-
+      listed=$(echo "$DATANODE_HOSTS" | tr , '\n' | while read -r host; do
+        printf '"%s:\n"%s.\n' "$host" "$host" && getent ahosts "$host" | sed -E 's/^([^ ]*).*/"\1:/'
+      done) && { echo "$LOST_HOSTS" | tr , '\n' && for nodes in LiveNodes DeadNodes; do
+        curl -fsS "${WEB_SCHEME:-http}://$ACTIVE_HTTP/jmx?get=Hadoop:service=NameNode,name=NameNodeInfo::$nodes"
+      done | tr '}' '\n' | grep xferaddr | grep -vF "$listed" | sed -E 's/.*xferaddr[\\":]*([^\\"]*).*/\1/'; } | sort -u | grep .
+    run: {consent: UNSEEN_MAY_BE_LOST}
+  # No image records the DataNodes, so nothing shows one that is down and in no list.
+  - do: Confirm that the cluster has no further DataNode, running or not. It would delete its newer blocks when it returns.
+    checks: you know of no further DataNode
+    on: active
+    run:
+      - check: 'echo "DATANODE_HOSTS: $DATANODE_HOSTS"'
+      - consent: NO_FURTHER_DATANODE
   - title: Leave safe mode. From then on, the DataNodes delete every block that $ACTIVE_ID does not know
     do: Leave safe mode, and start the ZKFC. The NameNode then has the DataNodes delete every block that it does not know.
     on: active

@@ -20,6 +20,19 @@ preconditions:
   - use: is-not-active
   - use: observers-are-listed
   - use: datanodes-are-listed
+  - do: >-
+      List the dead DataNodes that DATANODE_HOSTS omits. One that later starts without -rollback deletes the blocks that
+      the rollback needs from it. Without an active NameNode, the list of DataNodes cannot be checked.
+    checks: every DataNode will be rolled back
+    if: |-
+      if hdfs haadmin -ns "$NAMESERVICE" -getAllServiceState | grep ' active *$' > /dev/null; then
+        listed=$(echo "$DATANODE_HOSTS" | tr , '\n' | while read -r host; do
+          printf '(%s)\n(%s.\n' "$host" "$host" && getent ahosts "$host" | sed -E 's/^([^ ]*).*/ \1:/'
+        done) && hdfs dfsadmin -fs "hdfs://$NAMESERVICE" -report -dead | grep '^Name: ' | grep -vF "$listed" | sort | grep .
+      else
+        echo "Any DataNode other than $DATANODE_HOSTS, because no NameNode is active to list them"
+      fi
+    run: {consent: UNSEEN_WILL_ROLL_BACK}
   - use: has-rollback-image
   - use: rollback-txid
   - use: has-rollback-edits
@@ -88,6 +101,11 @@ repair:
         summary: put back the segment that begins at $first, right after the rollback image
       - hdfs --daemon start journalnode
       - use: journalnode-runs-old-release
+  - &lost-datanodes
+    do: List the DataNodes that were skipped. Each needs -rollback at its next start.
+    on: active
+    if: echo "$LOST_HOSTS" | tr , '\n' | grep .
+    run: {consent: UNSEEN_WILL_ROLL_BACK}
   - title: Start $ACTIVE_ID from the rollback image
     do: >-
       Start the NameNode from the rollback image. It discards the later edits, also on the JournalNodes, which must all
@@ -120,6 +138,7 @@ repair:
       - stopped: datanode
       - hdfs --daemon start datanode -rollback
       - use: datanode-is-registered
+  - *lost-datanodes
   - title: If damaged blocks keep the NameNodes in safe mode, leave it
     do: Wait until the NameNode has enough blocks, or until no more have been reported for 30 seconds.
     on: namenodes

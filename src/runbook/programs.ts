@@ -65,7 +65,7 @@ const ALLOWED: ReadonlyMap<string, readonly Form[]> = new Map([
     'cp': [[String.raw`-[RHLp]+ \S+ \$copy(/current)?`]],
     'curl': [[String.raw`((-[fsS]+|-m \d+|-o /dev/null) )+[^-\s]\S*`]],
     'find': [
-      ['(?!.* -(?!(name|newer|size|maxdepth|prune|print|o)( |$))).*'],
+      ['(?!.* -(?!(name|newer|newermt|size|maxdepth|prune|print|o)( |$))).*'],
       [String.raw`\$BACKUP_DIR/\S+ -name \S+ -exec mv -n \{\} \$BACKUP_DIR/\S+ ;`],
     ],
     'hdfs': HDFS,
@@ -76,7 +76,7 @@ const ALLOWED: ReadonlyMap<string, readonly Form[]> = new Map([
     'sed': [[String.raw`(-[nE] )*(?!-|.*( -\w|\bw )).*`]],
     'sort': [['(-[nru]+)?']],
     'systemctl': [['show .*']],
-    'zkCli.sh': [[String.raw`-server \S+ (ls|get) \S+`]],
+    'zkCli.sh': [[String.raw`-server \S+ (ls|get|stat) \S+`]],
     'zkServer.sh': [['status'], changing('start|stop')],
   }),
 ]);

@@ -4,7 +4,7 @@ import { asideOf, controlIn, DAEMONS, isStopped, STORAGE, stopCommand } from './
 import { type Effect, useOf } from './programs.js';
 import { commandsOf, numberedSteps, type Runbook, type RunbookCommand, type RunbookStep } from './runbook.js';
 import { HOST_CHECKS } from './safeguards.js';
-import { type HostGroup, includesGroup, type Proof } from './vocabulary.js';
+import { type ConsentVariable, type HostGroup, includesGroup, type Proof } from './vocabulary.js';
 
 /** A command with its place. A step without commands has one line, whose command is empty. */
 interface Line extends RunbookCommand {
@@ -127,7 +127,8 @@ function serviceErrors(
 
 /**
  * A NameNode has the DataNodes delete the blocks that it does not know, unless it is a standby or in safe mode. A
- * restored namespace is therefore held in both until it is known not to be outdated.
+ * restored namespace is therefore held in both until it is known not to be outdated. What no check can see needs a
+ * confirmation.
  */
 function restoringErrors(line: Line, before: readonly Line[], after: readonly Line[]): readonly string[] {
   if (!does(line, 'restores')) return [];
@@ -142,7 +143,15 @@ function restoringErrors(line: Line, before: readonly Line[], after: readonly Li
     !inSafeMode.some(({ proves, step }) => proves === proof && step.on === on),
     `releases a restored namespace without the check ${proof}`,
   ];
+  const unasked = (wanted: ConsentVariable, lines: readonly Line[]): Checks[number] => [
+    !lines.some(({ consent }) => consent === wanted),
+    `releases a restored namespace without the confirmation ${wanted}`,
+  ];
   return broken([
+    [!before.some(({ proves }) => proves === 'no-later-active'), 'restores a namespace without reading the breadcrumb'],
+    unasked('WAS_LAST_ACTIVE', before),
+    unasked('UNSEEN_MAY_BE_LOST', inSafeMode),
+    unasked('NO_FURTHER_DATANODE', inSafeMode),
     [!zkfc?.staysDown || zkfc.step.on !== 'namenodes', 'restores a namespace while a ZKFC may run'],
     [
       !enter?.blocksWrites || enter.step !== start?.step || others.length > 0,

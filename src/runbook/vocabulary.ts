@@ -25,6 +25,7 @@ export const VARIABLES = {
   THIS_DN_HTTP: 'The HTTP address of the DataNode on the host where you are, as host:port',
   THIS_DN_IPC: 'dfs.datanode.ipc.address with the name of the host where you are, such as dn1.example.com:9867',
   DATANODE_HOSTS: 'The hosts of the DataNodes, separated by commas',
+  LOST_HOSTS: 'The hosts of DATANODE_HOSTS that you have to skip, separated by commas, or empty',
   ALL_NN_HTTP: 'The HTTP addresses of all NameNodes, as host:port separated by commas',
   WEB_SCHEME: 'https if dfs.http.policy is HTTPS_ONLY, and then every HTTP address is the HTTPS one. Default: http',
   JN_HOST: 'The host of the affected JournalNode, as the configuration spells it',
@@ -72,6 +73,12 @@ export const VARIABLES = {
   APPENDED_ARE_SAVED:
     'yes, only if a precondition lists appended files, and you have copies of them outside this cluster',
   DAMAGE_IS_ACCEPTED: 'yes, only if a step reports missing blocks, and HDFS is to serve without them',
+  WAS_LAST_ACTIVE: "yes, only if the ZKFCs' logs show that $ACTIVE_ID was the last active NameNode before the format",
+  UNSEEN_MAY_BE_LOST: 'yes, only if a step lists DataNodes or disks, and any newer blocks on them may be deleted',
+  NO_FURTHER_DATANODE:
+    'yes, to confirm that the cluster has no DataNode, running or not, that the steps have not named',
+  NAMESPACE_IS_CURRENT: 'yes, only if a precondition doubts the namespace, and it was not restored from an older copy',
+  UNSEEN_WILL_ROLL_BACK: 'yes, only if a step lists DataNodes, and each will get -rollback at its next start',
 } as const;
 
 export type Variable = keyof typeof VARIABLES;
@@ -85,6 +92,20 @@ export const CONSENTS = {
   DISCARD_WRITES: 'May everything that was written since the upgrade was prepared be discarded?',
   APPENDED_ARE_SAVED: 'The rollback can damage these files. Do you have copies of them outside this cluster?',
   DAMAGE_IS_ACCEPTED: 'No more blocks are being reported. Leave safe mode without the missing ones?',
+  WAS_LAST_ACTIVE:
+    "ZooKeeper does not show which NameNode was active before the format. Do the ZKFCs' logs show that it was the " +
+    'one that you are restoring?',
+  UNSEEN_MAY_BE_LOST:
+    'These DataNodes or disks were not compared with the restored namespace. May any newer blocks on them be deleted?',
+  NO_FURTHER_DATANODE:
+    'A DataNode that is down and in no list cannot be seen, and will delete its newer blocks when it returns. Are ' +
+    'you sure that the cluster has no further DataNode?',
+  NAMESPACE_IS_CURRENT:
+    'Once it is active and out of safe mode, this NameNode has every block deleted that it does not know. Are you ' +
+    'sure that its namespace is the newest, and was not restored from an older copy?',
+  UNSEEN_WILL_ROLL_BACK:
+    'This run cannot roll these DataNodes back. One that starts without -rollback deletes the blocks that the ' +
+    'rollback restores. Will you keep each down until you start it with that option?',
 } as const satisfies Partial<Record<Variable, string>>;
 
 export type ConsentVariable = keyof typeof CONSENTS;
@@ -154,8 +175,17 @@ export type Fact = (typeof FACTS)[number];
  * - `dispensable`: the storage that the step sets aside has nothing that the cluster needs.
  * - `quorum`: the other JournalNodes are a majority that takes edits.
  * - `no-newer-block`, `no-newer-image`, `reported`: the DataNodes and other NameNodes agree with a restored namespace.
+ * - `no-later-active`: ZooKeeper's breadcrumb does not show that another NameNode was active after the restored one.
  */
-export const PROOFS = ['stopped', 'dispensable', 'quorum', 'no-newer-block', 'no-newer-image', 'reported'] as const;
+export const PROOFS = [
+  'stopped',
+  'dispensable',
+  'quorum',
+  'no-newer-block',
+  'no-newer-image',
+  'reported',
+  'no-later-active',
+] as const;
 
 export type Proof = (typeof PROOFS)[number];
 

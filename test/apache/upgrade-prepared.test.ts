@@ -20,17 +20,6 @@ async function preparedLab() {
   return lab;
 }
 
-/** Answers each question with the option that the script prints. Resolves with the last run and the questions. */
-async function confirming(lab, script) {
-  const questions = [];
-  for (let [host, line] = ['m1', script]; ;) {
-    const ran = await lab.follow(host, line);
-    if (ran.code !== 4) return { ...ran, questions };
-    questions.push(ran.out);
-    [host, line] = [ran.host, /run here: (.* --confirm \d+)/.exec(ran.out)[1]];
-  }
-}
-
 test('--check verifies the way back, and the downgrade gives up without a restart', LIMIT, async () => {
   const lab = await preparedLab();
   const check = (host) => lab.type(host, 'bash rolling-upgrade.sh --check');
@@ -56,7 +45,7 @@ test('--check verifies the way back, and the downgrade gives up without a restar
   rmSync(join(lab.home, 'rolling-upgrade.sh'));
   await lab.write('rolling-upgrade', ['--downgrade', '--var', 'OLD_VERSION=3.3.6']);
   renameSync(join(lab.home, 'rolling-upgrade.sh'), join(lab.home, 'downgrade.sh'));
-  const { code, out, questions } = await confirming(lab, 'bash downgrade.sh');
+  const { code, out, questions } = await lab.confirming('m1', 'bash downgrade.sh');
   expect(code, out).toBe(0);
   expect(questions).toEqual([expect.stringContaining('cannot be undone')]);
   expect(await pids()).toEqual(before);
@@ -75,12 +64,12 @@ test('a rollback lists a late append too, names the damaged files, and ends with
   // The list was made while clients could write.
   await lab.type(first.host, /run here: (.*)/.exec(first.out)[1]);
   await append('/b');
-  const { code, out, questions } = await confirming(lab, 'bash roll-back-upgrade.sh --continue last');
+  const { code, out, questions } = await lab.confirming('m1', 'bash roll-back-upgrade.sh --continue last');
   expect(questions.join()).toMatch(/ {2}\/a\n {2}\/b\n.*cannot be undone.*Leave safe mode without/s);
   expect({ code, out }).toEqual({ code: 1, out: expect.stringMatching(/HDFS is in service.*\/a\n.*\/b\n/s) });
   expect(await lab.well('m1', 'echo new | hdfs dfs -put - /after && hdfs dfs -cat /kept /after')).toBe('old\nnew\n');
 
   await lab.well('m1', 'for name in a b; do echo copy | hdfs dfs -put -f - "/$name" || exit; done');
-  const last = await confirming(lab, 'bash roll-back-upgrade.sh --continue last');
+  const last = await lab.confirming('m1', 'bash roll-back-upgrade.sh --continue last');
   expect(last.code, last.out).toBe(0);
 });

@@ -109,6 +109,18 @@ export async function expectUnlistedDataNodeIsHeard(lab) {
   expect({ code, out }, all).toEqual({ code: 1, out: evidence });
 }
 
+/** No NameNode or DataNode that the script visits has the newer blocks, so only the breadcrumb shows them. */
+export async function expectBreadcrumbIsRead(lab: ScriptLab): Promise<void> {
+  await lab.halab('kill', 'nn1');
+  await reaches(lab, 'nn2', { haState: 'ACTIVE' });
+  await lab.halab('kill', 'nn2');
+  await lab.well('m2', 'hdfs namenode -format -force');
+  await lab.write(ID);
+  const { code, out, all } = await lab.follow('m1', LINE);
+  const refusal = /ZooKeeper shows no later\sactive\sNameNode.*Nothing has been changed/s;
+  expect({ code, out }, all).toEqual({ code: 1, out: expect.stringMatching(refusal) });
+}
+
 export async function expectRepairByHandIsKept(lab) {
   await lab.halab('stop', 'nn2', 'nn1');
   await lab.well('m2', 'hdfs namenode -format -force');

@@ -24,6 +24,12 @@ test.each([
   ['restore-formatted-journal', /newer = 1/, 'without the check no-newer-image'],
   ['restore-formatted-journal', /LastBlockReport/, 'without the check reported'],
   ['restore-formatted-journal', /later = 1/, 'does not show why the storage is dispensable'],
+  ['restore-formatted-journal', /^\{ grep -sFx/, 'without reading the breadcrumb'],
+  ...['WAS_LAST_ACTIVE', 'UNSEEN_MAY_BE_LOST', 'NO_FURTHER_DATANODE'].map((name) => [
+    'restore-formatted-journal',
+    new RegExp(name),
+    `without the confirmation ${name}`,
+  ]),
   ['replace-journal-disk', /-rollEdits$/, 'does not show why the storage is dispensable'],
   ['resync-zookeeper', /zkCli/, 'does not show why the storage is dispensable'],
   ['rolling-restart', /conf-X/, 'changes CONF_DIR without a copy of it'],

@@ -82,4 +82,15 @@ export class ScriptLab extends LabFixture {
       next = /^Next, on (\S+):\n +(.*)/m.exec(out).slice(1);
     }
   }
+
+  /** Answers each question with the option that the script prints. Resolves with the last run and the questions. */
+  async confirming(first: string, script: string) {
+    const questions: string[] = [];
+    for (let [host, line] = [first, script]; ;) {
+      const ran = await this.follow(host, line);
+      if (ran.code !== 4) return { ...ran, questions };
+      questions.push(ran.out);
+      [host, line] = [ran.host, /run here: (.* --confirm \d+)/.exec(ran.out)[1]];
+    }
+  }
 }

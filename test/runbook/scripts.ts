@@ -16,6 +16,7 @@ export const scriptOf = (runbook, values = {}) =>
       NAMENODE_IDS: 'nn1,nn2',
       SHARED_EDITS: 'qjournal://m1;m2;m3/ns1',
       DATANODE_HOSTS: HOSTS.join(),
+      ZK_QUORUM: HOSTS.join(),
       ...values,
     },
     nameNodeHosts: HOSTS.slice(0, 2),

@@ -81,7 +81,7 @@ test('three runbooks rebuild the only NameNode that has the namespace', async ()
     expect([poolOf(lab, 'm1'), contents()]).toEqual([pool, before]);
   }
   await lab.write('restore-formatted-journal');
-  const { code, all } = await lab.follow('m1', 'bash restore-formatted-journal.sh ACTIVE_ID=nn1 STANDBY_ID=nn2');
+  const { code, all } = await lab.confirming('m1', 'bash restore-formatted-journal.sh ACTIVE_ID=nn1 STANDBY_ID=nn2');
   expect(code, all).toBe(0);
   await expectData(lab);
 });

@@ -106,6 +106,7 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
   return defined({
     NAMESERVICE: nameservice,
     MISSING_BLOCKS: '0',
+    LOST_HOSTS: '',
     WEB_SCHEME: target.usesHttps ? 'https' : 'http',
     ALL_NN_HTTP: daemonsOf(view, 'namenode').map(webOf).join(','),
     ...nameNodeIds(runbook, view, given),

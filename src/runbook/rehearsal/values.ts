@@ -76,6 +76,12 @@ export function siteValues(site: Site): Partial<Record<Variable, string>> {
     DISCARD_WRITES: 'yes',
     APPENDED_ARE_SAVED: 'no',
     DAMAGE_IS_ACCEPTED: 'no',
+    WAS_LAST_ACTIVE: 'yes',
+    UNSEEN_MAY_BE_LOST: 'no',
+    NO_FURTHER_DATANODE: 'yes',
+    NAMESPACE_IS_CURRENT: 'yes',
+    UNSEEN_WILL_ROLL_BACK: 'yes',
+    LOST_HOSTS: '',
   };
 }
 

@@ -19,8 +19,9 @@ function preconditionStages(steps: readonly NumberedStep[]): readonly Stage[] {
     !variablesIn(JSON.stringify(step)).some((name) => noted.includes(name));
   const early = noting.length === 0 ? [] : steps.filter(isEarly);
   const rest = steps.filter((each) => !noting.includes(each) && !early.includes(each));
-  // A stage's hosts are visited in any order, so a question for any host waits until all of them have been.
-  const questions = rest.filter(({ step }) => step.on === 'any' && commandsOf(step).some(({ consent }) => consent));
+  // A stage's hosts are visited in any order, so a question that only one host asks waits until all have been.
+  const isOfOneHost = ({ step }: NumberedStep): boolean => step.on === 'any' || step.on === 'active';
+  const questions = rest.filter((each) => isOfOneHost(each) && commandsOf(each.step).some(({ consent }) => consent));
   return [early, ...noting.map((each) => [each]), rest.filter((each) => !questions.includes(each)), questions];
 }
 

@@ -78,6 +78,13 @@ const SOURCES: Readonly<Record<Variable, Source>> = {
   DISCARD_WRITES: 'none',
   APPENDED_ARE_SAVED: 'none',
   DAMAGE_IS_ACCEPTED: 'none',
+  WAS_LAST_ACTIVE: 'none',
+  UNSEEN_MAY_BE_LOST: 'none',
+  NO_FURTHER_DATANODE: 'none',
+  NAMESPACE_IS_CURRENT: 'none',
+  UNSEEN_WILL_ROLL_BACK: 'none',
+  // A setting of every script.
+  LOST_HOSTS: 'none',
 };
 
 export const variablesFrom = (source: Source): readonly Variable[] =>

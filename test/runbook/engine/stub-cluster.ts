@@ -16,7 +16,7 @@ import { expect, onTestFinished } from 'vitest';
 import { readRunbook } from '../../../src/runbook/file.js';
 import { scriptOf } from '../scripts.js';
 
-const PROGRAMS = 'hdfs curl pgrep hostname getent scp ssh mv df sleep systemctl'.split(' ');
+const PROGRAMS = 'hdfs curl pgrep hostname getent scp ssh mv df sleep systemctl zkCli.sh'.split(' ');
 export const NAME_DIRS = ['name 1', 'name2'];
 
 export const versionOf = (pool) => `namespaceID=${pool}\nclusterID=CID-1\nblockpoolID=BP-${pool}\n`;
@@ -32,6 +32,7 @@ export class StubCluster {
     this.write(`${whole.id}.sh`, scriptOf(whole, { WAIT: '0', LONG_WAIT: '0', ...values }));
     const files = { active: 'nn1', safemode: 'OFF', txid: '1', missing: '0', free: '9000000', calls: '' };
     for (const [path, text] of Object.entries(files)) this.write(path, text);
+    this.write('breadcrumb', 'nn1 Sat Jan 01 00:00:00 UTC 2000\n');
     mkdirSync(join(this.root, 'bin'));
     for (const name of PROGRAMS) symlinkSync(join(import.meta.dirname, 'stub.bash'), join(this.root, 'bin', name));
     for (const host of ['m1', 'm2', 'm3']) {
@@ -58,6 +59,7 @@ export class StubCluster {
   /** The problem of restore-formatted-journal. */
   formatWithJournal() {
     this.format('m2', 2);
+    for (const dir of NAME_DIRS) this.remove(`m2/${dir}/current/edits_inprogress_1`);
     for (const host of ['m1', 'm2', 'm3']) this.write(`${host}/journal/ns1/current/VERSION`, versionOf(2));
   }
 

@@ -2,6 +2,7 @@
 # Stands for each program that a runbook's script asks or controls. The cluster is a directory, $CLUSTER:
 #   HOST/run/DAEMON   exists while the daemon runs, and holds the pid of its parent
 #   active, safemode  the id of the active NameNode, and whether it is in safe mode
+#   breadcrumb        the id and the time in ZooKeeper's breadcrumb, if there is one
 #   calls             one line for each change
 #   hook              if it exists, it runs with `when` set to before and after, around each call
 name=${0##*/} call="${0##*/} $*" own=$CLUSTER/$HOST
@@ -25,6 +26,7 @@ getconf() {
     dfs.namenode.shared.edits.dir) echo 'qjournal://m1;m2;m3/ns1' ;;
     dfs.nameservices) echo ns1 ;;
     dfs.namenode.resource.du.reserved) echo 100m ;;
+    ha.zookeeper.parent-znode) echo /hadoop-ha ;;
     dfs.http.policy) echo HTTP_ONLY ;;
     hadoop.security.authentication) echo simple ;;
     dfs.ha.automatic-failover.enabled) echo true ;;
@@ -125,9 +127,17 @@ pgrep() {
   [[ -e $file && ($1 != -P || $(< "$file") == "$2") ]] && echo 4242
 }
 
+zookeeper() {
+  local id time
+  [[ -e $CLUSTER/breadcrumb && $4 == /hadoop-ha/ns1/ActiveBreadCrumb ]] || { echo "Node does not exist: $4" >&2 && return 1; }
+  read -r id time < "$CLUSTER/breadcrumb"
+  if [[ $3 == stat ]]; then echo "mtime = $time"; else printf '\n\3ns1\22\3%s\32\2m%s \324>\n' "$id" "${id#nn}"; fi
+}
+
 hook before
 case $name in
   hdfs | curl | pgrep) "$name" "$@" ;;
+  zkCli.sh) zookeeper "$@" ;;
   hostname) if (($# == 0)); then echo "$HOST"; else echo "192.0.2.${HOST#m}"; fi ;;
   getent) echo "192.0.2.${2#m} STREAM $2" ;;
   scp) cp -RLp "${2#*:}" "$3" && { [[ $3 != */incoming/ ]] || changed scp; } ;;
