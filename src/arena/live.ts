@@ -91,7 +91,7 @@ export function openLiveArena(
   const onData = (change: 'wipeRole' | 'corruptRole' | 'dropSegment') => async (role: MappedRole) => {
     const [found] = planned([role]);
     if (found === undefined) throw new LabError('UNKNOWN_TARGET', `role ${role.id} does not exist in lab ${map.name}`);
-    return (await import('../cluster/faults/role-data.js'))[change](lab, found);
+    return (await import('../cluster/faults/role-data.js'))[change](lab, found, notice);
   };
   const power = (): Promise<typeof import('../cluster/power.js')> => import('../cluster/power.js');
   const own = clientHost(lab, 'client-arena');
@@ -178,7 +178,7 @@ export function openLiveArena(
     dropSegment: onData('dropSegment'),
     async copyData(from, to) {
       const [[source], [target]] = [planned([from]), planned([to])];
-      return (await import('../cluster/faults/role-data.js')).copyRole(whole, source!, target!);
+      return (await import('../cluster/faults/role-data.js')).copyRole(whole, source!, target!, notice);
     },
 
     async command(argv, options = {}): ReturnType<Arena['command']> {

@@ -1,4 +1,5 @@
 /** `halab down`: no process of the lab is left, whatever state they were in; with `wipe`, nothing else either. */
+import { dirname } from 'node:path';
 import { hasCode } from '../base/errors.js';
 import { forgetClientHosts } from './client-host.js';
 import { release } from './plan/reservation.js';
@@ -10,6 +11,8 @@ import { stopRoles } from './launch.js';
 import { byRuntime, RUNTIMES } from './runtime/select.js';
 import { openLab, type Lab } from './lab.js';
 import { isLabDirectory, removeLab } from './directory/lab-directory.js';
+import { ownedPaths, staysInside } from './directory/ownership.js';
+import { trashSupplied, type Trashed } from './directory/supplied.js';
 import { takeLabLock } from './process/lab-lock.js';
 import { rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { unregisterLab } from './registry.js';
@@ -23,6 +26,8 @@ export interface Downed {
   readonly strays: readonly number[];
   /** What a wipe has left, since it is somebody's own. */
   readonly kept: readonly string[];
+  /** The data that a wipe has moved to the trash, since the user may have supplied it. */
+  readonly trashed: readonly Trashed[];
 }
 
 export interface DownedAt extends Downed {
@@ -52,13 +57,17 @@ export async function bringDownAt(
 /** The same where the plan is lost or damaged: processes outlive the directory that somebody has removed. */
 export async function bringDownUnplanned(dir: string, wipe: boolean): Promise<Downed> {
   const strays = await stopStrays(dir);
-  return { killed: [], strays, kept: wipe ? remove(dir) : [] };
+  return { killed: [], strays, ...(wipe ? remove(dir) : NOT_WIPED) };
 }
 
-function remove(dir: string, env?: NodeJS.ProcessEnv): readonly string[] {
+const NOT_WIPED = { kept: [], trashed: [] } as const;
+
+function remove(dir: string, env?: NodeJS.ProcessEnv): Pick<Downed, 'kept' | 'trashed'> {
+  const owned = (ownedPaths(dir) ?? []).filter((path) => staysInside(dir, dirname(path)));
+  const trashed = trashSupplied(dir, owned, env ?? process.env);
   const kept = removeLab(dir);
   unregisterLab(dir, env);
-  return kept;
+  return { kept, trashed };
 }
 
 async function stopStrays(dir: string): Promise<readonly number[]> {
@@ -103,8 +112,8 @@ export async function bringDown(
     const killed = await (options.wipe === true ? stopRoles(lab, roles, 1500) : shutDownRoles(lab, roles));
     const strays = await stopStrays(lab.dir);
     forgetFaults(lab);
-    const kept = options.wipe === true ? remove(lab.dir, lab.env) : [];
-    return { killed: killed.map((role) => role.id), strays, kept };
+    const left = options.wipe === true ? remove(lab.dir, lab.env) : NOT_WIPED;
+    return { killed: killed.map((role) => role.id), strays, ...left };
   } finally {
     forgetClientHosts(lab.dir);
     await release(lab.dir);

@@ -16,7 +16,7 @@ import type { Described, Draft } from './plan/draft.js';
 import { checkGiven, checkVacant, claimDirectory, isLabDirectory } from './directory/lab-directory.js';
 import type { PathTable } from './paths/table.js';
 import { checkNames } from './plan/names.js';
-import { hasRecord, ownedPaths } from './directory/ownership.js';
+import { hasRecord, isOccupied, ownedPaths } from './directory/ownership.js';
 import { isPresent } from './state/is-present.js';
 import { bookTopology } from './plan/default-topology.js';
 import { checkSameEndpoints } from './plan/fixed-endpoints.js';
@@ -333,16 +333,19 @@ async function makeDirectories(lab: Lab, described: Described, before: Plan['hos
   const { dir, plan } = lab;
   const owned = new Set([...(ownedPaths(dir) ?? []), ...before.map(({ name }) => hostRoot(dir, name))]);
   const given = plan.hosts.filter(({ name }) => !owned.has(hostRoot(dir, name)) && isPresent(hostRoot(dir, name)));
+  const storage: string[] = [];
   for (const { name } of given) {
     const { storageOn } = await import('./directory/storage-dirs.js');
-    checkGiven(dir, hostRoot(dir, name), storageOn(lab, name, described));
+    const directories = storageOn(lab, name, described);
+    checkGiven(dir, hostRoot(dir, name), directories);
+    storage.push(...directories.filter(isOccupied));
   }
   const roots = plan.hosts.map((host) => hostRoot(dir, host.name));
   const homes = plan.hosts.map((host) => hostHome(dir, host.name));
   claimDirectory(
     dir,
     [...roots, ...homes],
-    given.map(({ name }) => hostRoot(dir, name)),
+    { roots: given.map(({ name }) => hostRoot(dir, name)), storage },
   );
   for (const root of roots) makeDirectory(root);
 }

@@ -37,7 +37,7 @@ describe('a new lab', () => {
     expect(filesIn(box.dir)).toEqual([name]);
   });
 
-  test('takes copied metadata and recordings, and a wipe removes them', async () => {
+  test('takes copied metadata and recordings, and a wipe leaves nothing in its directory', async () => {
     const box = new Sandbox();
     for (const name of [IMAGE, 'm3/root/zookeeper/data/version-2/log.1', 'runs/1-a/run.json']) put(join(box.dir, name));
     await make(box);

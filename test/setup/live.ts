@@ -12,6 +12,8 @@ process.env.TESTS_TMPDIR ??= tmpdir();
 const directory = mkdtempSync(join(process.env.TESTS_TMPDIR, 'f'));
 process.env.TMPDIR = directory;
 process.env.XDG_STATE_HOME = join(directory, 'state');
+// It has the trash.
+process.env.XDG_DATA_HOME = join(directory, 'data');
 
 const logs = new LabLogs(directory);
 const collecting = setInterval(() => logs.collect(), 500).unref();

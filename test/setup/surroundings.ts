@@ -14,6 +14,8 @@ const directory = mkdtempSync(join(tmpdir(), 'halab-tests-'));
 process.env['TMPDIR'] = directory;
 // Tests must neither list nor stop the user's own labs.
 process.env['XDG_STATE_HOME'] = join(directory, 'state');
+// It has the trash.
+process.env['XDG_DATA_HOME'] = join(directory, 'data');
 process.once('exit', () => {
   try {
     rmSync(directory, { recursive: true, force: true, maxRetries: 5 });

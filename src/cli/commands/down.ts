@@ -1,4 +1,5 @@
 /** `halab down [--wipe] [--all]` */
+import { relative } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { bringDownAt, type DownedAt } from '../../cluster/down.js';
 import { knownLabs, selectLab, similarLab } from '../../cluster/registry.js';
@@ -47,11 +48,11 @@ export async function down(options: DownOptions): Promise<number> {
   return downed.length === labs.length ? Exit.OK : Exit.FAILED;
 }
 
-function jsonOf({ name, dir, wiped, killed, strays, kept }: DownedAt): object {
-  return { name, dir, wiped, killed, strays, ...(kept.length === 0 ? {} : { kept }) };
+function jsonOf({ name, dir, wiped, killed, strays, kept, trashed }: DownedAt): object {
+  return { name, dir, wiped, killed, strays, ...(kept.length === 0 ? {} : { kept }), ...(trashed.length > 0 && { trashed }) };
 }
 
-function textOf({ name, dir, wiped, killed, strays, kept }: DownedAt, withDir = false): string {
+function textOf({ name, dir, wiped, killed, strays, kept, trashed }: DownedAt, withDir = false): string {
   if (name === undefined && !wiped && strays.length === 0) return `no lab in ${dir}: nothing to stop`;
   const lab = name === undefined ? `the lab in ${dir}` : `lab ${name}${withDir && !wiped ? ` in ${dir}` : ''}`;
   const removed = kept.length === 0 ? `${dir} is removed` : `its state is removed from ${dir}`;
@@ -60,5 +61,7 @@ function textOf({ name, dir, wiped, killed, strays, kept }: DownedAt, withDir = 
     ...(killed.length > 0 ? [`  Killed after the stop timeout: ${killed.join(', ')}`] : []),
     ...(strays.length > 0 ? [`  Stopped without a pid file: ${strays.join(', ')}`] : []),
     ...(kept.length > 0 ? [`  Kept, because the lab did not create them: ${kept.join(', ')}`] : []),
+    ...(trashed.length > 0 ? ['  Moved to the trash, because you may have supplied this data:'] : []),
+    ...trashed.map(({ from, to }) => `    ${relative(dir, from)} -> ${to}`),
   ].join('\n');
 }

@@ -8,7 +8,7 @@ import { LabError } from '../../base/errors.js';
 import { shellWord } from '../../base/shell-word.js';
 import { makeDirectory } from '../../host/live/make-directory.js';
 import { entriesIn, STORAGE_ENTRY } from './old-lab.js';
-import { hasRecord, isOccupied, isWithin, own, ownDirectory, ownedPaths, staysInside } from './ownership.js';
+import { type Given, hasRecord, isOccupied, isWithin, own, ownDirectory, ownedPaths, staysInside } from './ownership.js';
 import { drillDir, faultsFile, isScratchName, labFiles, ownedFile, ownRunsDir, stateDir } from '../state/state-dir.js';
 
 /** What file systems, file managers and Git leave in an otherwise empty directory. */
@@ -88,7 +88,7 @@ export function checkGiven(dir: string, root: string, storageDirs: readonly stri
  * Creates the directory, private to its owner, and records the lab's standard files, `more`, and the `given` metadata.
  * A lab without a record gets one. The caller has checked that a new lab's directory is vacant.
  */
-export function claimDirectory(dir: string, more: readonly string[], given: readonly string[] = []): void {
+export function claimDirectory(dir: string, more: readonly string[], given?: Given): void {
   const { eventsDir, pidsDir, logsDir } = stateDir(dir);
   const directories = [eventsDir, pidsDir, logsDir, dirname(faultsFile(dir))];
   makeDirectory(dir);

@@ -1,6 +1,6 @@
 /**
  * The record of what a lab has created in its directory. A recorded directory belongs to the lab with everything in it.
- * Nothing else is ever overwritten or deleted.
+ * Nothing else is ever overwritten or deleted. supplied.ts saves the user's data in such a directory from a wipe.
  */
 import { lstatSync, mkdirSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
@@ -38,23 +38,54 @@ export function ownedPaths(dir: string): readonly string[] | undefined {
 }
 
 function recorded(dir: string): readonly string[] | undefined {
-  const paths = readStateFile(ownedFile(dir), VERSION)?.paths;
+  return pathsIn(dir, readStateFile(ownedFile(dir), VERSION)?.paths);
+}
+
+function pathsIn(dir: string, paths: unknown): readonly string[] | undefined {
   if (!Array.isArray(paths)) return undefined;
   return paths.map((path) => join(dir, String(path))).filter((path) => isWithin(dir, path) && !isWithin(path, dir));
+}
+
+/** What tells the user's data from the lab's. */
+export interface Origins {
+  /** When the lab was created. Infinity if that was not recorded, so that all its data may be older. */
+  readonly createdMs: number;
+  /** The storage directories that had data when their host joined the lab. */
+  readonly given: readonly string[];
+}
+
+/** Throws LabError `NEWER_FORMAT`. */
+export function originsOf(dir: string): Origins {
+  const { createdMs, given } = readStateFile(ownedFile(dir), VERSION) ?? {};
+  return { createdMs: typeof createdMs === 'number' ? createdMs : Infinity, given: pathsIn(dir, given) ?? [] };
+}
+
+/** The roots of hosts that the user has prepared, and the storage directories with data in them. */
+export interface Given {
+  readonly roots: readonly string[];
+  readonly storage: readonly string[];
 }
 
 /**
  * Records those of `paths` that are absent or empty, and all of `given`. Call it before creating them. Returns those of
  * `paths` that exist and are not the lab's.
  */
-export function own(dir: string, paths: readonly string[], given: readonly string[] = []): readonly string[] {
+export function own(dir: string, paths: readonly string[], given?: Given): readonly string[] {
   const stored = recorded(dir);
-  const before = stored ?? ownedByOldLab(dir) ?? [];
-  const known = new Set([...before, ...given]);
+  const before = stored ?? ownedByOldLab(dir);
+  const known = new Set([...(before ?? []), ...(given?.roots ?? [])]);
   const foreign = new Set(paths.filter((path) => !known.has(path) && isOccupied(path)));
   const after = new Set([...known, ...paths.filter((path) => !foreign.has(path))]);
-  if (after.size !== stored?.length)
-    writeStateFile(ownedFile(dir), { version: VERSION, paths: [...after].map((path) => relative(dir, path)) });
+  if (after.size !== stored?.length) {
+    const origins = before === undefined ? { createdMs: Date.now(), given: [] } : originsOf(dir);
+    const names = (all: readonly string[]): readonly string[] => all.map((path) => relative(dir, path));
+    writeStateFile(ownedFile(dir), {
+      version: VERSION,
+      paths: names([...after]),
+      ...(Number.isFinite(origins.createdMs) && { createdMs: origins.createdMs }),
+      given: names([...origins.given, ...(given?.storage ?? [])]),
+    });
+  }
   return [...foreign];
 }
 

@@ -9,9 +9,11 @@ import { newestSegment, noSegments } from '../../journal/names.js';
 import { hadoopDirOf } from '../process/environment.js';
 import { readHadoop } from '../plan/hadoop-conf.js';
 import { isOccupied, isOwned } from '../directory/ownership.js';
+import { trashSupplied } from '../directory/supplied.js';
+import { recordOutside } from '../state/outside-record.js';
 import { writeLabEvent } from '../process/lab-events.js';
 import { readPidFile } from '../process/pid-file.js';
-import type { Lab, PlannedRole } from '../plan/plan.js';
+import { envOf, type Lab, type PlannedRole } from '../plan/plan.js';
 import { labScripts } from '../state/script-choice.js';
 import { pidFile } from '../state/state-dir.js';
 import { hadoopStorage, zooKeeperStorage } from '../directory/storage-dirs.js';
@@ -37,16 +39,27 @@ export async function directoriesOf(lab: Lab, role: PlannedRole): Promise<readon
   return directories;
 }
 
+type Notice = (text: string) => void;
+
+function saveSupplied(lab: Lab, directories: readonly string[], notice?: Notice): void {
+  for (const { from, to } of trashSupplied(lab.dir, directories, envOf(lab))) {
+    const text = `moved ${from}, which you may have supplied, to ${to}`;
+    recordOutside(lab.dir, text, 'trashed');
+    notice?.(text);
+  }
+}
+
 /** Resolves with the directories that are gone. Rejects LabError `ALREADY_RUNNING`, `UNSUPPORTED`. */
-export async function wipeRole(lab: Lab, role: PlannedRole): Promise<readonly string[]> {
+export async function wipeRole(lab: Lab, role: PlannedRole, notice?: Notice): Promise<readonly string[]> {
   if (readPidFile(pidFile(lab.dir, role.id)).kind === 'alive') throw dataInUse(role.id);
   const directories = await directoriesOf(lab, role);
+  saveSupplied(lab, directories, notice);
   for (const directory of directories) rmSync(directory, { recursive: true, force: true });
   return directories;
 }
 
 /** Resolves with the replaced directories. Rejects LabError `ALREADY_RUNNING`, `USAGE`, `NOT_FOUND`, `UNSUPPORTED`. */
-export async function copyRole(lab: Lab, from: PlannedRole, to: PlannedRole): Promise<readonly string[]> {
+export async function copyRole(lab: Lab, from: PlannedRole, to: PlannedRole, notice?: Notice): Promise<readonly string[]> {
   if (readPidFile(pidFile(lab.dir, to.id)).kind === 'alive') throw dataInUse(to.id);
   const pairs = pairsToCopy(
     { ...from, directories: await directoriesOf(lab, from) },
@@ -59,11 +72,12 @@ export async function copyRole(lab: Lab, from: PlannedRole, to: PlannedRole): Pr
     try {
       rmSync(copy, { recursive: true, force: true });
       cpSync(source, copy, { recursive: true, preserveTimestamps: true, filter: (it) => !it.endsWith(LOCK_FILE) });
+      saveSupplied(lab, [target], notice);
       rmSync(target, { recursive: true, force: true });
       renameSync(copy, target);
     } catch (error) {
       rmSync(copy, { recursive: true, force: true });
-      throw diskError(error, target);
+      throw error instanceof LabError ? error : diskError(error, target);
     }
   }
   return pairs.map(([, target]) => target);
