@@ -342,11 +342,7 @@ async function makeDirectories(lab: Lab, described: Described, before: Plan['hos
   }
   const roots = plan.hosts.map((host) => hostRoot(dir, host.name));
   const homes = plan.hosts.map((host) => hostHome(dir, host.name));
-  claimDirectory(
-    dir,
-    [...roots, ...homes],
-    { roots: given.map(({ name }) => hostRoot(dir, name)), storage },
-  );
+  claimDirectory(dir, [...roots, ...homes], { roots: given.map(({ name }) => hostRoot(dir, name)), storage });
   for (const root of roots) makeDirectory(root);
 }
 

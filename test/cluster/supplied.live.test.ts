@@ -28,7 +28,7 @@ function sandbox(): Sandbox {
 const make = async (box: Sandbox): Promise<Lab> => (await openOrMakeLab(box.place, { topology: box.conf })).lab;
 const roleOf = (lab: Lab, id: string) => rolesOfPlan(lab.plan).find((role) => role.id === id);
 const putOld = (path: string): void => utimesSync(put(path), 1e9, 1e9);
-const versionOf = (formattedMs: number): string => `blockpoolID=BP-1-10.0.0.1-${formattedMs}\n`;
+const versionOf = (formattedMs: number): string => `storageType=NAME_NODE\nblockpoolID=BP-1-10.0.0.1-${formattedMs}\n`;
 
 /** Returns what went to the trash, after checking that `files` are there. */
 async function wipe(box: Sandbox, ...files: readonly string[]): Promise<readonly string[]> {

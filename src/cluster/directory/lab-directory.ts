@@ -8,7 +8,16 @@ import { LabError } from '../../base/errors.js';
 import { shellWord } from '../../base/shell-word.js';
 import { makeDirectory } from '../../host/live/make-directory.js';
 import { entriesIn, STORAGE_ENTRY } from './old-lab.js';
-import { type Given, hasRecord, isOccupied, isWithin, own, ownDirectory, ownedPaths, staysInside } from './ownership.js';
+import {
+  type Given,
+  hasRecord,
+  isOccupied,
+  isWithin,
+  own,
+  ownDirectory,
+  ownedPaths,
+  staysInside,
+} from './ownership.js';
 import { drillDir, faultsFile, isScratchName, labFiles, ownedFile, ownRunsDir, stateDir } from '../state/state-dir.js';
 
 /** What file systems, file managers and Git leave in an otherwise empty directory. */

@@ -59,7 +59,9 @@ function suppliedIn(path: string, top: string, origins: Origins): readonly strin
 function predates(file: string, createdMs: number): boolean {
   const { birthtimeMs, mtimeMs } = lstatSync(file);
   const text = basename(file) === 'VERSION' ? orElse(() => readFileSync(file, 'latin1'), '') : '';
-  const formattedMs = Number(/^blockpoolID=BP-.*-(\d+)$/m.exec(text)?.[1] ?? Infinity);
+  // The lab's own DataNodes join the user's block pool.
+  const pool = text.includes('storageType=NAME_NODE') ? /^blockpoolID=BP-.*-(\d+)$/m.exec(text) : null;
+  const formattedMs = Number(pool?.[1] ?? Infinity);
   // A file system without birth times reports 0.
   return Math.min(birthtimeMs || Infinity, mtimeMs, formattedMs) < createdMs;
 }

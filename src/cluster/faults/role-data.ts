@@ -59,7 +59,12 @@ export async function wipeRole(lab: Lab, role: PlannedRole, notice?: Notice): Pr
 }
 
 /** Resolves with the replaced directories. Rejects LabError `ALREADY_RUNNING`, `USAGE`, `NOT_FOUND`, `UNSUPPORTED`. */
-export async function copyRole(lab: Lab, from: PlannedRole, to: PlannedRole, notice?: Notice): Promise<readonly string[]> {
+export async function copyRole(
+  lab: Lab,
+  from: PlannedRole,
+  to: PlannedRole,
+  notice?: Notice,
+): Promise<readonly string[]> {
   if (readPidFile(pidFile(lab.dir, to.id)).kind === 'alive') throw dataInUse(to.id);
   const pairs = pairsToCopy(
     { ...from, directories: await directoriesOf(lab, from) },
