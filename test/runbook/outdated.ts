@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { orElse } from '../../src/base/or-else.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
+import { readRunbook } from '../../src/runbook/file.js';
 import { addResidentGetconf } from './resident-commands.js';
 import { ScriptLab } from './script-lab.js';
 import { withoutPreconditions } from './without-guards.js';
@@ -115,7 +116,7 @@ export async function expectBreadcrumbIsRead(lab: ScriptLab): Promise<void> {
   await reaches(lab, 'nn2', { haState: 'ACTIVE' });
   await lab.halab('kill', 'nn2');
   await lab.well('m2', 'hdfs namenode -format -force');
-  await lab.write(ID);
+  lab.writeMutant(readRunbook(ID).runbook);
   const { code, out, all } = await lab.follow('m1', LINE);
   const refusal = /ZooKeeper shows no later\sactive\sNameNode.*Nothing has been changed/s;
   expect({ code, out }, all).toEqual({ code: 1, out: expect.stringMatching(refusal) });
