@@ -1,12 +1,12 @@
 /**
  * Records a release for the compatibility tests, by running it:
  *
- *     node test/compat/record-release.mjs BUILT_CHECKOUT VERSION
+ *     node test/compat/record-release.mjs BUILT_CHECKOUT VERSION [ARCHIVE...]
  *
  * It writes to releases/VERSION. texts.json has the drill keywords and the playground links. files.json.gz holds files
  * that the release wrote or shipped, and expected.json, which is what the release itself read from them. Each lab of
  * shell-labs.mjs and apache-labs.mjs has an archive of the same form. The latter need Java and Maven. Record a release
- * once, and never edit the result.
+ * once, and never edit the result. After an interruption, name the archives that are missing.
  */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
@@ -21,7 +21,7 @@ import { recordRunbookRun } from './runbook-run.mjs';
 import { COMPOSE_LABS, CONSENT_LABS } from './shell-labs.mjs';
 import { runLine } from './run-line.mjs';
 
-const [checkout, name] = process.argv.slice(2);
+const [checkout, name, ...only] = process.argv.slice(2);
 if (!/^\d+\.\d+\.\d+$/.test(name ?? '')) throw new Error('usage: node record-release.mjs BUILT_CHECKOUT VERSION');
 const root = fs.realpathSync(resolve(checkout));
 const target = fileURLToPath(new URL(`releases/${name}`, import.meta.url));
@@ -251,6 +251,8 @@ async function recordFiles(cwd, run) {
 fs.mkdirSync(target, { recursive: true });
 const keywords = keywordsOf(JSON.parse(fs.readFileSync(join(root, 'lab/drills/schema.json'), 'utf8')));
 fs.writeFileSync(join(target, 'texts.json'), `${JSON.stringify({ keywords, links: await linksOf(root) }, null, 1)}\n`);
-await inScratch(recordFiles);
+const isWanted = (archive) => only.length === 0 || only.includes(archive);
+if (isWanted('files')) await inScratch(recordFiles);
 for (const [archive, record] of Object.entries({ ...COMPOSE_LABS, ...CONSENT_LABS, ...APACHE_LABS }))
-  await inScratch(async (cwd, run) => writeArchive(cwd, archive, await record(strictly(run), cwd, root)));
+  if (isWanted(archive))
+    await inScratch(async (cwd, run) => writeArchive(cwd, archive, await record(strictly(run), cwd, root)));
