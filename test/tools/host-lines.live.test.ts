@@ -38,7 +38,8 @@ test('metadata is copied to another host, and looked at where the files say it i
   expect(await lab.on('m2', there)).toEqual({ code: 0, out: 'id=1\nVERSION\n', err: '' });
   expect((await lab.on('m1', 'cat /data/nn-x/current/VERSION')).out).toBe('id=1\n');
   const synced = await lab.on('m1', 'rsync -av /data/nn-x/ m2:/data/nn-x && ssh m2 ls /data/nn-x');
-  expect(synced).toEqual({ code: 0, out: 'current\n', err: '' });
+  const listed = 'sending incremental file list\ncurrent/\ncurrent/VERSION\n';
+  expect(synced).toEqual({ code: 0, out: `${listed}current\n`, err: '' });
 });
 
 test("Apache's tools read the host's files, and ssh runs a script from its input", async () => {
@@ -137,7 +138,7 @@ test("every usual way to push a file reaches the host's configuration directory"
     'scp FILE "m2:$HADOOP_CONF_DIR"',
     "scp FILE 'm2:$HADOOP_HOME/etc/hadoop/FILE'",
     'scp FILE m2:/etc/hadoop/conf',
-    'ssh m2 mkdir -p /halab-test/hadoop-3/etc/hadoop && rsync -av -e ssh FILE m2:/halab-test/hadoop-3/etc/hadoop',
+    'ssh m2 mkdir -p /halab-test/hadoop-3/etc/hadoop && rsync -az -e ssh FILE m2:/halab-test/hadoop-3/etc/hadoop',
     'mkdir -p etc/hadoop && cp FILE etc/hadoop && scp -r etc m2:/halab-test/hadoop',
     'ssh m2 tee /halab-test/hadoop/etc/hadoop/FILE < FILE',
     `scp FILE "m2:${join(root, 'configs/book')}"`,

@@ -49,7 +49,15 @@ export async function down(options: DownOptions): Promise<number> {
 }
 
 function jsonOf({ name, dir, wiped, killed, strays, kept, trashed }: DownedAt): object {
-  return { name, dir, wiped, killed, strays, ...(kept.length === 0 ? {} : { kept }), ...(trashed.length > 0 && { trashed }) };
+  return {
+    name,
+    dir,
+    wiped,
+    killed,
+    strays,
+    ...(kept.length === 0 ? {} : { kept }),
+    ...(trashed.length > 0 && { trashed }),
+  };
 }
 
 function textOf({ name, dir, wiped, killed, strays, kept, trashed }: DownedAt, withDir = false): string {

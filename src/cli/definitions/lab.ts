@@ -65,7 +65,10 @@ export function addLabCommands(halab: HalabCommand): void {
     .group('lab')
     .summary('Stop a lab')
     .description('Stop all processes of a lab. Its data is kept unless you specify --wipe.')
-    .option('--wipe', "Also delete the lab's data, logs and recorded runs. Metadata that you supplied goes to the trash")
+    .option(
+      '--wipe',
+      "Also delete the lab's data, logs and recorded runs. Metadata that you supplied goes to the trash",
+    )
     .option('--all', 'Stop every lab that `halab list` shows')
     .jsonOption()
     .labOptions()

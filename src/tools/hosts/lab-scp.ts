@@ -2,10 +2,12 @@
  * What `scp` and `rsync` do between the hosts of a lab. Every file that they write is resolved on the receiving host,
  * so neither a parent directory nor a link leads a copy elsewhere. A copy with any other host is left to lab-exit.ts.
  */
-import { cpSync, existsSync, mkdirSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
+import { LabError } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
+import { staysInside } from '../../cluster/directory/ownership.js';
 import type { Here } from '../../cluster/here.js';
 import { resolvePaths, type Access, type PathContext } from '../../cluster/paths/resolve.js';
 import { shellEnvironment } from '../../cluster/process/environment.js';
@@ -13,6 +15,8 @@ import { hostHome } from '../../cluster/state/state-dir.js';
 import { leaveLab, requireLab, runOnMachine } from './lab-exit.js';
 import { hostCalled } from './lab-ssh.js';
 import { runOwnScript } from './own-script.js';
+import { rsyncOptions } from './rsync/options.js';
+import { Transfer } from './rsync/transfer.js';
 import { notice, report } from '../shared/terminal.js';
 
 type Program = 'rsync' | 'scp';
@@ -21,9 +25,6 @@ const WITH_VALUE: Readonly<Record<Program, RegExp>> = {
   scp: /^-[346BCOpqrTv]*[cDFiJloPSX]$/,
   rsync: /^(-[a-zA-Z]*[ef]|--(bwlimit|chmod|chown|(ex|in)clude(-from)?|filter|rsh|rsync-path|timeout))$/,
 };
-
-/** Options of rsync that would change which files it copies or deletes. */
-const IGNORED = /^--(del|exclude|include|filter|remove-|files-from|relative)/;
 
 /** Called with the name of the command in front. */
 export async function main([name, ...argv]: readonly string[]): Promise<void> {
@@ -66,23 +67,44 @@ export async function copy(command: Program, argv: readonly string[], shownAs: s
   const places = words.map((word) => placeOf(here, word));
   const outside = words.flatMap((word, at) => (places[at] === undefined ? (DESTINATION.exec(word)?.[1] ?? word) : []));
   if (outside.length > 0) return leaveLab(here.lab, { program: command, argv, destinations: outside });
-  if (!words.some((word) => REMOTE.test(word))) return runOnMachine({ program: command, argv });
-  const ofOwn = shownAs === command ? await runOwnScript(here.lab, command, argv) : undefined;
+  const isLocal = !words.some((word) => REMOTE.test(word));
+  if (isLocal && !deletesOnMachine(command, argv, places.at(-1))) return runOnMachine({ program: command, argv });
+  const ofOwn = shownAs === command && !isLocal ? await runOwnScript(here.lab, command, argv) : undefined;
   if (ofOwn !== undefined) return ofOwn;
-  if (command === 'rsync' && argv.some((option) => /^(-\w*n\w*|--dry-run)$/.test(option))) return 0;
-  for (const option of argv) if (IGNORED.test(option)) notice(`${command}: ${option} is ignored between a lab's hosts`);
   const to = places.pop()!;
   const sources = places.flatMap((place) => sourcesAt(place!, command));
   const into = sources.length > 1 || to.word.endsWith('/') || isDirectoryAt(to, resolve(places[0]?.path ?? ''));
+  if (command === 'rsync') return rsync(here, argv, sources, to, into);
   const recurses = argv.some((option) => /^(-\w*[ra]|--archive|--recursive)/.test(option));
   let code = 0;
   for (const { source, name } of sources) {
     if (!existsSync(source) || (isDirectory(source) && !recurses)) {
       notice(`${shownAs}: ${source}: ${existsSync(source) ? 'not a regular file' : 'No such file or directory'}`);
       code = 1;
-    } else copyTree(source, to, into || (command === 'rsync' && isDirectory(source)) ? name : '');
+    } else copyTree(source, to, into ? name : '');
   }
   return code;
+}
+
+/** The machine's rsync would not use the trash. */
+function deletesOnMachine(command: Program, argv: readonly string[], to: Place | undefined): boolean {
+  if (command !== 'rsync' || to === undefined || !argv.some((word) => /^--(del|force)/.test(word))) return false;
+  const target = resolve(resolvePaths(to.context, 'read', [to.path])[0]?.[0] ?? to.path);
+  return existsSync(target) && !staysInside(to.context.dir, target);
+}
+
+function rsync(here: Here, argv: readonly string[], sources: readonly Named[], to: Place, into: boolean): number {
+  const { context } = placeOf(here, '.')!;
+  const readList = (path: string): string =>
+    readFileSync(path === '-' ? 0 : (resolvePaths(context, 'read', [path])[0]?.[0] ?? path), 'utf8');
+  const options = rsyncOptions(argv, readList);
+  if (sources.length === 0)
+    throw new LabError('USAGE', "a lab's rsync needs a source and a destination", {
+      remedy: 'To list files, use ssh.',
+    });
+  const sent = sources.map((each) => ({ ...each, isPrivate: describesProcesses(each.source, to) }));
+  const isInto = into || sources.some(({ source }) => isDirectory(source));
+  return new Transfer(sent, { context: to.context, path: to.path, isDirectory: isInto }, options).run();
 }
 
 /** A host also has the machine's directories, an installation, and the directory that the source is in. */
@@ -93,8 +115,13 @@ function isDirectoryAt({ context, path }: Place, source: string): boolean {
   return dirname(source) === path || isDirectory(find('list'));
 }
 
+interface Named {
+  readonly source: string;
+  readonly name: string;
+}
+
 /** The files that a source means, each with the name that it gets in a directory. */
-function sourcesAt({ context, path, word }: Place, command: Program): readonly { source: string; name: string }[] {
+function sourcesAt({ context, path, word }: Place, command: Program): readonly Named[] {
   // To rsync, `dir/` is what is in it.
   const isContent = word.endsWith('/.') || (command === 'rsync' && word.endsWith('/'));
   return resolvePaths(context, 'list', [path])
@@ -116,13 +143,17 @@ function entriesOf(path: string, above: readonly string[] = []): readonly string
 /** The lab keeps these in a host's installation, and they describe that host's processes. */
 const OF_PROCESSES = /^(pids\/.*|zookeeper_server\.pid|logs\/[^/]*\.(log|out))$/;
 
+/** Returns a test for the entries of `source` that are neither copied nor deleted. */
+function describesProcesses(source: string, to: Place): (entry: string) => boolean {
+  const real = orElse(() => realpathSync(source), source);
+  const homes = dirname(hostHome(realpathSync(to.context.dir), to.context.host));
+  const isInstallation = dirname(dirname(real)) === homes && ['hadoop', 'zookeeper'].includes(basename(real));
+  return (entry) => isInstallation && OF_PROCESSES.test(entry);
+}
+
 function copyTree(source: string, to: Place, name: string): void {
-  const isInstallation = ['hadoop', 'zookeeper'].some(
-    (product) =>
-      realpathSync(source) ===
-      join(hostHome(realpathSync(to.context.dir), basename(dirname(realpathSync(source)))), product),
-  );
-  const entries = entriesOf(source).filter((entry) => !isInstallation || !OF_PROCESSES.test(entry));
+  const isPrivate = describesProcesses(source, to);
+  const entries = entriesOf(source).filter((entry) => !isPrivate(entry));
   const paths = entries.map((entry) => [to.path, name, entry].filter(Boolean).join('/'));
   for (const [at, [target]] of resolvePaths({ ...to.context, notice }, 'store', paths).entries()) {
     const from = join(source, entries[at]!);
