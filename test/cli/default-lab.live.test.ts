@@ -1,11 +1,11 @@
 /** Hadoop's and ZooKeeper's client commands, typed outside a lab's shell. */
-import { mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { root, run } from '../cluster/lab-fixture.js';
 
-test('client commands use the running lab unless the user has a configuration', async () => {
+test('client commands use the running lab unless their command line names another cluster', async () => {
   const home = mkdtempSync(join(tmpdir(), 'default-lab-'));
   const empty = join(home, 'empty');
   mkdirSync(empty);
@@ -35,8 +35,46 @@ test('client commands use the running lab unless the user has a configuration', 
   const defaultFs = 'getconf -confKey fs.defaultFS';
   expect((await typed(`hdfs ${defaultFs}`)).out).toBe('hdfs://hdfs-cluster\n');
   expect((await typed(`hdfs --config ${empty} ${defaultFs}`)).out).toBe('file:///\n');
-  expect((await typed(`hdfs ${defaultFs}`, { HADOOP_CONF_DIR: empty })).out).toBe('file:///\n');
-  expect((await typed(`hdfs ${defaultFs}`, { HADOOP_HOME: empty })).out).toBe('file:///\n');
+  for (const name of ['HADOOP_CONF_DIR', 'HADOOP_HOME'])
+    expect(await typed(`hdfs ${defaultFs}`, { [name]: empty })).toMatchObject({
+      out: 'hdfs://hdfs-cluster\n',
+      err: `halab: Using the running lab book, not ${name}=${empty}. For another cluster, specify --config DIR.\n`,
+    });
+  const production = { HADOOP_CONF_DIR: empty, ZOOCFGDIR: empty };
+  const oneLine = expect.stringMatching(/^halab: Using the running lab book.*\n$/);
+  const tuning = join(home, 'tuning.xml');
+  const site = (key, value) =>
+    `<configuration><property><name>${key}</name><value>${value}</value></property></configuration>`;
+  writeFileSync(tuning, site('dfs.replication', 1));
+  for (const line of [
+    `hdfs dfs -conf ${tuning} -test -d /from-outside`,
+    'hadoop fs -fs hdfs://hdfs-cluster -test -d /from-outside',
+    'hdfs dfsadmin -fs hdfs://m1:9000 -safemode get',
+    'refresh-namenodes.sh',
+    'zkCli.sh ls /hadoop-ha',
+    'zkCli.sh -server m1:2181,m2:2181 ls /hadoop-ha',
+  ])
+    expect(await typed(line, production), line).toMatchObject({ code: 0, err: oneLine });
+  writeFileSync(tuning, site('fs.defaultFS', 'hdfs://other'));
+  expect(await typed(`hdfs getconf -conf ${tuning} -confKey fs.defaultFS`)).toMatchObject({
+    out: 'hdfs://other\n',
+    err: '',
+  });
+  for (const line of [
+    'hdfs zkfc -formatZK -force',
+    'hdfs namenode -format',
+    'hadoop-daemon.sh stop namenode',
+    'zkServer.sh stop',
+    'zkCleanup.sh -n 3',
+    'zkServer-initialize.sh --force',
+  ])
+    expect((await typed(line, production)).err, line).toContain('a lab is running, and this command acts on one host');
+  const exported = join(home, 'exported');
+  await typed(`halab conf ${exported}`);
+  expect(await typed(states, { HADOOP_CONF_DIR: exported })).toMatchObject({
+    out: expect.stringMatching(/127\.[\d.]+:9000 +active/),
+    err: '',
+  });
   expect((await typed('hdfs getconf -fs file:/// -confKey dfs.nameservices')).code).not.toBe(0);
   expect((await typed(`halab hdfs ${defaultFs}`, { HADOOP_CONF_DIR: empty })).out).toBe('hdfs://hdfs-cluster\n');
   expect((await typed('halab haadmin --name')).code).toBe(2);
@@ -48,7 +86,7 @@ test('client commands use the running lab unless the user has a configuration', 
   expect((await typed(`hdfs ${defaultFs}`)).out).toBe('hdfs://hdfs-cluster\n');
 
   await typed('halab up --name mine --profile fast --timeout 240');
-  expect((await typed(states)).err).toContain('  halab hdfs --name mine\n  halab hdfs --name other\n');
+  expect((await typed(states, production)).err).toContain('  halab hdfs --name mine\n  halab hdfs --name other\n');
   expect(await typed('halab status')).toMatchObject({
     out: expect.stringMatching(/^lab book/),
     err: expect.stringContaining('add --name mine or --name other'),
@@ -77,7 +115,11 @@ test('client commands use the running lab unless the user has a configuration', 
   });
   expect(await typed('halab status')).toMatchObject({ err: '', out: expect.stringMatching(/active nn\d/) });
 
+  expect((await typed('stop-dfs.sh', production)).err).toContain('Using the running lab mine');
+  expect((await typed('halab status')).out).not.toMatch(/active nn\d/);
+
   await typed('halab down --all');
+  expect(await typed(`hdfs ${defaultFs}`, production)).toMatchObject({ out: 'file:///\n', err: '' });
   expect((await typed('halab haadmin --name mine -getServiceState nn1')).err).toContain('`halab up --name mine`');
   expect((await typed('halab kill-active --name mine')).err).toContain('`halab up --name mine`');
   expect(await typed(states)).toMatchObject({ code: 255, err: expect.stringContaining('`halab up`') });

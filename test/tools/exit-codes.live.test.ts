@@ -39,7 +39,7 @@ describe.each([
         return true;
       }),
     );
-    const code = await hdfs(wordsOf(line), { PATH: process.env['PATH'], HADOOP_CONF_DIR: conf });
+    const code = await hdfs(wordsOf(line), { PATH: process.env['PATH'], HADOOP_CONF_DIR: conf, XDG_STATE_HOME: conf });
     out!.mockRestore();
     err!.mockRestore();
     expect(outcome({ code, ...said }, wanted)).toEqual(wanted);

@@ -3,11 +3,8 @@ import { expect, test } from 'vitest';
 import { noLabHint } from '../../src/tools/shared/default-lab.js';
 import { zkCliOptions } from '../../src/tools/zookeeper/zk-cli.js';
 import { splitLine } from '../../src/tools/zookeeper/zk-cli/shell.js';
-import { stateHomeForFile } from '../cli/unstarted-lab.js';
 import { ZK_CLI_LINES } from './zk-cli-lines.js';
 import { startZooKeeper, transcript, typeAt } from './zk-fixture.js';
-
-const { env } = stateHomeForFile();
 
 test('every command, as it is typed', async () => {
   let text = '';
@@ -25,7 +22,7 @@ test('every command, as it is typed', async () => {
 test('a server that is not there: the command fails, and what to look at is said', async () => {
   const { server, stop } = await startZooKeeper();
   await stop();
-  const [answer] = await typeAt(server, ['ls /'], 100, await noLabHint('zkCli.sh', env));
+  const [answer] = await typeAt(server, ['ls /'], 100, noLabHint('zkCli.sh'));
   expect(answer).toEqual({
     line: 'ls /',
     code: 1,

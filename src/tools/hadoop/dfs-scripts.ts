@@ -17,6 +17,7 @@ import { readWorkers } from '../../config/hadoop/workers.js';
 import { daemonEnvironment, daemonOf, start, stop, type Daemon, type DaemonKind } from '../daemon/daemon.js';
 import { asScript } from './hdfs.js';
 import { ScriptFault, scriptOptions, toldBy } from './hdfs-script.js';
+import { enterDefaultLab } from '../shared/default-lab.js';
 import { hadoopConfiguration, localNames, roleContext } from '../shared/role-context.js';
 import { consentOf } from '../shared/script-consent.js';
 import { notice, print } from '../shared/terminal.js';
@@ -59,6 +60,7 @@ export async function dfsScript(what: 'start' | 'stop', argv: readonly string[])
       namenode: option === '-upgrade' ? [option, ...more] : more,
       datanode: option === '-rollback' ? [option] : [],
     };
+    if (options.confDir === undefined) await enterDefaultLab(env, { product: 'hadoop', scope: 'cluster' });
     if (what === 'start') await followHostEdits(env);
     const found = whereAmI(env);
     const here = found === undefined || what === 'stop' ? found : { ...found, lab: await reread(found.lab) };

@@ -3,6 +3,7 @@
  * dfsadmin` for what is `hdfs dfs`, `hdfs namenode` and `hdfs dfsadmin` today. All that the lab has is behind `hdfs`.
  */
 import { LabError } from '../../base/errors.js';
+import { enterDefaultLab } from '../shared/default-lab.js';
 import { genericOptions } from '../shared/generic-options.js';
 import { asScript, hdfs } from './hdfs.js';
 import { ScriptFault, scriptOptions } from './hdfs-script.js';
@@ -89,6 +90,10 @@ async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<
   if (command === 'daemonlog') {
     const [{ daemonLog }, { clientWorld }] = await Promise.all([import('./daemon-log.js'), import('./hdfs-tools.js')]);
     const { commandLine, argv: args } = genericOptions(words);
+    if (confDir === undefined) {
+      const targets = args.filter((_word, at) => /^-[gs]etlevel$/.test(args[at - 1] ?? ''));
+      await enterDefaultLab(env, { product: 'hadoop', scope: 'client', targets });
+    }
     const invocation = { env, command, commandLine, ...(confDir === undefined ? {} : { confDir }) };
     return daemonLog(args, await clientWorld(invocation, 'client-daemonlog'));
   }

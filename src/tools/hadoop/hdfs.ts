@@ -9,7 +9,7 @@ import { HADOOP_VERSION } from '../../base/versions.js';
 import { forOutsideAdmin } from '../../config/hadoop/outside-client.js';
 import { liveDisk } from '../../host/live/disk.js';
 import type { DaemonKind } from '../daemon/daemon.js';
-import { enterDefaultLab, hasHadoopConfiguration, noLabHint } from '../shared/default-lab.js';
+import { enterDefaultLab, hadoopTargets, noLabHint } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
 import { runOwnWrapper } from './own-wrapper.js';
 import { thisMachine } from './haadmin/this-machine.js';
@@ -85,6 +85,8 @@ SUBCOMMAND may print help when invoked w/o parameters or with -h.
 
 const DAEMON_KINDS = ['namenode', 'datanode', 'journalnode', 'secondarynamenode', 'zkfc'] satisfies DaemonKind[];
 const DAEMONS: readonly string[] = DAEMON_KINDS;
+/** The clients, and the tools that work either on local files or on a cluster. */
+const CONNECTING: readonly string[] = [...CLIENT_COMMANDS, 'debug', 'jmxget'];
 const COMMANDS: readonly string[] = [
   'haadmin',
   'dfsadmin',
@@ -169,6 +171,8 @@ async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<
   const { confDir } = options;
   const logLevel = shownLevel(options, env);
   const told = toldBy(options);
+  if (DAEMONS.includes(command) && options.daemonMode !== undefined && confDir === undefined)
+    await enterDefaultLab(env, { product: 'hadoop', scope: 'host' });
 
   if (options.hosts !== undefined) {
     if (!DAEMONS.includes(command) || options.daemonMode === undefined)
@@ -193,9 +197,11 @@ async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<
     notice(`options parsing failed: ${fault}`);
     print(GENERAL_OPTIONS);
   }
-  const wantsLab =
-    CLIENT_COMMANDS.includes(command) && confDir === undefined && !hasHadoopConfiguration(env, commandLine);
-  const source = wantsLab ? await enterDefaultLab(env) : 'own';
+  const scope = DAEMONS.includes(command) ? 'host' : 'client';
+  const source =
+    confDir === undefined && (scope === 'host' || CONNECTING.includes(command))
+      ? await enterDefaultLab(env, { product: 'hadoop', scope, targets: await hadoopTargets(commandLine) })
+      : 'own';
   const code = await run(command, args, {
     env,
     command,
@@ -203,7 +209,7 @@ async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<
     ...(confDir === undefined ? {} : { confDir }),
     ...(logLevel === undefined ? {} : { logLevel }),
   });
-  if (code !== 0 && source === 'none') notice(await noLabHint('hdfs', env));
+  if (code !== 0 && source === 'none' && CLIENT_COMMANDS.includes(command)) notice(noLabHint('hdfs'));
   return code;
 }
 

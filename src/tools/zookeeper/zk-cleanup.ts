@@ -6,6 +6,7 @@ import { existsSync, statSync } from 'node:fs';
 import { belowRoot } from '../../base/below-root.js';
 import { readLines } from '../../config/zoo.js';
 import { oldFiles } from '../../zookeeper/storage/old-files.js';
+import { enterDefaultLab } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
 import { hostFor, roleContext } from '../shared/role-context.js';
 import { zooFileFromEnv } from '../daemon/run-role.js';
@@ -33,6 +34,8 @@ async function cleanUp(given: readonly string[]): Promise<number> {
     return Exit.FAILED;
   };
   const isElsewhere = given[0] === '--config' && given.length > 1;
+  if (!isElsewhere && (given.length === 2 || process.env['ZOOCFGDIR']))
+    await enterDefaultLab(process.env, { product: 'zookeeper', scope: 'host' });
   const context = roleContext();
   const file = zooFileFromEnv(isElsewhere ? { ...context.env, ZOOCFGDIR: given[1] } : context.env);
   // Without a zoo.cfg the directories are named here (ZOOKEEPER-4985).

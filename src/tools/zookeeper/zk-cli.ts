@@ -32,10 +32,14 @@ const UNUSABLE_FILE = 2;
 export async function main(argv: readonly string[]): Promise<void> {
   try {
     await enterLab(process.env, { isClient: true });
-    const { server, clientFile } = zkCliOptions(argv, () => {});
-    const wantsLab = server === undefined && clientFile === undefined && !process.env['ZOOCFGDIR'];
-    const source = wantsLab ? await enterDefaultLab(process.env) : 'own';
-    const code = await zkCli(argv, source === 'none' ? await noLabHint('zkCli.sh', process.env) : undefined);
+    const targets = zkCliOptions(argv, () => {}).server?.split(',') ?? [];
+    const source = await enterDefaultLab(process.env, {
+      product: 'zookeeper',
+      scope: 'client',
+      targets,
+      option: '-server HOST:PORT',
+    });
+    const code = await zkCli(argv, source === 'none' ? noLabHint('zkCli.sh') : undefined);
     // A pipe takes long output bit by bit, and an exit would drop the rest.
     await new Promise((resolve) => process.stdout.write('', resolve));
     // The session is left to its time-out, and its connection must not keep the process.

@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { belowRoot } from '../../base/below-root.js';
 import { readLines } from '../../config/zoo.js';
+import { enterDefaultLab } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
 import { roleContext } from '../shared/role-context.js';
 import { zooFileFromEnv } from '../daemon/run-role.js';
@@ -22,7 +23,7 @@ const USAGE = `usage: zkServer-initialize.sh <parameters>
 export async function main(argv: readonly string[]): Promise<void> {
   try {
     await enterLab();
-    process.exitCode = initialize(argv);
+    process.exitCode = await initialize(argv);
   } catch (error) {
     process.exitCode = report(error, 'zkServer-initialize.sh');
   }
@@ -50,13 +51,15 @@ function asked(argv: readonly string[]): Asked | undefined {
   return options;
 }
 
-function initialize(argv: readonly string[]): number {
+async function initialize(argv: readonly string[]): Promise<number> {
   const options = asked(argv);
   if (options === undefined) return Exit.FAILED;
   const refuse = (text: string): number => {
     print(text);
     return Exit.FAILED;
   };
+  if (options.configfile === undefined)
+    await enterDefaultLab(process.env, { product: 'zookeeper', scope: 'host', option: '--configfile=FILE' });
   const context = roleContext();
   const file = options.configfile ?? zooFileFromEnv(context.env);
   if (!existsSync(file)) return refuse(`Unable to find config file at ${file}`);

@@ -14,6 +14,7 @@ import { removeRolePids, writeRolePids } from '../../cluster/process/role-pid-fi
 import { userName } from '../../cluster/plan/surroundings.js';
 import { isJmxDisabled, readLines, systemProperties, zooEnvironment } from '../../config/zoo.js';
 import { daemonOf, locked, runningPid, scriptPid, start, stop, type Daemon } from '../daemon/daemon.js';
+import { enterDefaultLab } from '../shared/default-lab.js';
 import { enterLab } from '../shared/enter-lab.js';
 import { roleContext } from '../shared/role-context.js';
 import { runRole, zooFileFromEnv } from '../daemon/run-role.js';
@@ -51,6 +52,10 @@ export async function main(argv: readonly string[]): Promise<void> {
 
 async function zkServer(argv: string[]): Promise<number> {
   let confDir = process.env['ZOOCFGDIR'];
+  // A bare file name is looked for in ZOOCFGDIR.
+  const isNamed = argv[0] === '--config' || (argv[1] !== undefined && (argv[1].includes('/') || confDir === undefined));
+  if (!isNamed && isVerb(argv[0] ?? '') && argv[0] !== 'version')
+    await enterDefaultLab(process.env, { product: 'zookeeper', scope: 'host' });
   // As there, a --config behind which nothing stands is a verb that does not exist.
   if (argv[0] === '--config' && argv.length > 1) {
     const dir = argv[1]!;
