@@ -53,6 +53,7 @@ export const FUNCTIONS = {
       ...endpoints,
       ...privateLab,
       kerberos: flag,
+      allowOtherUsers: flag,
       name: text,
       timeout: duration,
       onProgress: callback,

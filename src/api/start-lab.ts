@@ -47,6 +47,7 @@ export async function startLabWith(
     dir,
     name,
     oneAddress,
+    allowOtherUsers: options.allowOtherUsers,
     env,
     notice,
     consent: { warn: notice, ...consent },

@@ -28,6 +28,8 @@ export interface StartLabOptions extends Shape, FixedEndpoints, RuntimeOptions {
   readonly env?: Environment | undefined;
   /** Whether the fence, topology and env scripts of the configuration run. Default: `stub`. */
   readonly scripts?: ScriptMode | undefined;
+  /** Lets every account of the machine connect. By default, on Linux, only yours and root can. `dir` remembers it. */
+  readonly allowOtherUsers?: boolean | undefined;
   /** Aborting cancels the start, or stops the running lab. */
   readonly signal?: AbortSignal | undefined;
   /** How long the start may take. Default: two minutes. */

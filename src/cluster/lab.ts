@@ -60,6 +60,8 @@ export interface LabOptions {
   readonly profile?: Profile | undefined;
   /** All hosts on 127.0.0.1, ports shifted: what systems without loopback aliases get by themselves. */
   readonly oneAddress?: boolean | undefined;
+  /** Whether other accounts may connect. Default: the lab's stored choice, which begins as false. */
+  readonly allowOtherUsers?: boolean | undefined;
   readonly shape?: Shape | undefined;
   /** Removes the settings of earlier starts. */
   readonly reset?: boolean | undefined;

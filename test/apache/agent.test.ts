@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { currentAddress } from '../../src/base/moved-hosts.js';
 import { inflictFault } from '../../src/cluster/faults/faults.js';
 import { attachAgent, buildAgent } from '../../src/cluster/runtime/apache/agent.js';
@@ -19,10 +19,13 @@ import { endFaults } from '../../src/cluster/power.js';
 import { killProcess } from '../../src/cluster/process/control.js';
 import { roleEnvironment } from '../../src/cluster/process/environment.js';
 import { writePidFile } from '../../src/cluster/process/pid-file.js';
+import { saveOtherUsers } from '../../src/cluster/state/other-users.js';
 import { saveScriptChoice } from '../../src/cluster/state/script-choice.js';
 import { pidFile, stateDir } from '../../src/cluster/state/state-dir.js';
+import { RELAYED_ADDRESS } from '../../src/host/live/jvm-relay.js';
 import { LabFixture, masters } from '../cluster/lab-fixture.js';
 import { nextNetwork } from '../network.js';
+import { answerTo, canSwitchUser } from '../other-user.js';
 import { jvmOptions } from './jvm.js';
 
 const fixture = new LabFixture();
@@ -209,6 +212,24 @@ describe.each([
     await endFaults(lab);
     await closed;
     expect(text).toBe('127.0.0.1 ruok bye');
+  });
+
+  test.runIf(canSwitchUser)('another account is refused from any address, unless the lab admits it', async () => {
+    const port = ownPort + 10;
+    expect(await ask(`serve ${kind} ${port}`)).toBe('serving');
+    for (const from of [undefined, m1, m2, RELAYED_ADDRESS])
+      expect(await answerTo({ host: m1, port, from, text: 'ruok' }), from).toBe('');
+    const relay = { host: '127.0.0.1', port: Number(readFileSync(relayFiles(lab.dir).port, 'utf8')), text: 'hello\n' };
+    expect([await answerTo(relay), await answerTo({ ...relay, uid: 0 })]).toEqual(['', 'invalid request\n']);
+    saveOtherUsers(lab.dir, true);
+    onTestFinished(() => saveOtherUsers(lab.dir, false));
+    expect(await answerTo({ host: m1, port, text: 'GET /x HTTP/1.1\r\nHost: page.invalid\r\n\r\n' })).toContain('403');
+  });
+
+  test('what it writes just before it closes arrives', async () => {
+    const before = accepted.length;
+    expect(await ask(`drop ${kind} m2 ${JOURNAL_PORT}`)).toBe('dropped');
+    await expect.poll(() => accepted[before]?.text).toBe('last words');
   });
 });
 

@@ -6,6 +6,7 @@ import { rolesOf } from '../../src/observe/cluster-state.js';
 import { stuckFailover } from '../cluster/host-conf/stuck-failover.js';
 import { USERS_JAVA } from '../setup/jdk.js';
 import { TestLab } from './lab.js';
+import { refusesOutsiders } from './outsiders.js';
 
 const lab = new TestLab();
 afterAll(() => lab.end());
@@ -21,6 +22,7 @@ test('it starts, stores a file, fails over, and stops without a process left', a
     expect(environment).toContain(/^zk\d/.test(id) ? 'zookeeper-3.9.7.jar' : 'hadoop-hdfs-3.4.3.jar');
   }
   expect(await lab.on('m3', 'echo kept | hdfs dfs -put - /file')).toMatchObject({ code: 0 });
+  await refusesOutsiders(lab.dir);
 
   await lab.well('kill', 'nn1');
   expect(await lab.active('nn1')).toBe('nn2');

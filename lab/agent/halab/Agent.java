@@ -28,7 +28,7 @@ public final class Agent implements ClassFileTransformer {
   public static void premain(String options, Instrumentation instrumentation) {
     Agent agent = new Agent();
     try {
-      defineInJdk(instrumentation, "LabPump", "LabRelay", "LabGate", "LabSockets");
+      defineInJdk(instrumentation, "LabPump", "LabRelay", "LabGate", "LabPeers", "LabSockets");
       instrumentation.addTransformer(agent);
       agent.load(SOCKETS);
       if (Fencing.isConfigured()) agent.load(FENCERS);

@@ -8,10 +8,11 @@ import { endpointText, parseHostPort } from '../../base/host-port.js';
 import { selectedLab } from '../selected-lab.js';
 import { hostOf, hostsTable, rolesOfPlan } from '../../cluster/plan/plan.js';
 import { startRelay, type Route } from '../../host/relay.js';
+import { labGuard } from '../../cluster/state/other-users.js';
 import { eventsFile, faultsFile } from '../../cluster/state/state-dir.js';
 import { createLiveHost } from '../../host/live/index.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
-import { print, printJson } from '../../tools/shared/terminal.js';
+import { notice, print, printJson } from '../../tools/shared/terminal.js';
 
 export async function relay(
   role: string,
@@ -29,7 +30,7 @@ export async function relay(
     });
   const { name, address } = hostOf(lab.plan, planned.host);
   const hosts = hostsTable(lab.plan);
-  const near = createLiveHost({ id: role, address, hosts });
+  const near = createLiveHost({ id: role, address, hosts, guard: labGuard(lab.dir, notice) });
   const far = createLiveHost({
     id: role,
     address,

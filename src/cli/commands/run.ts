@@ -14,6 +14,7 @@ import { secondsOf } from './up.js';
 
 export interface RunCommandOptions extends Partial<RunDrillsOptions> {
   readonly startTimeout: string;
+  readonly allowOtherUsers?: boolean;
   readonly skip?: readonly string[];
   readonly expectFail?: readonly string[];
 }
@@ -24,7 +25,7 @@ const NOT_EXECUTABLE = 126;
 
 /** Resolves with the command's exit code. */
 export async function runCommand(command: readonly string[], options: RunCommandOptions): Promise<number> {
-  const { drill, topology, dir, scripts: mode = 'stub' } = options;
+  const { drill, topology, dir, allowOtherUsers, scripts: mode = 'stub' } = options;
   if (drill !== undefined) return (await import('./run-drills.js')).runDrills(command, { ...options, drill });
   const misplaced = DRILL_OPTIONS.find((name) => options[name] !== undefined);
   if (misplaced !== undefined)
@@ -38,7 +39,10 @@ export async function runCommand(command: readonly string[], options: RunCommand
   const profile = options.profile ?? (dir !== undefined && labExists({ dir, name: undefined }) ? undefined : 'fast');
   const onProgress = (text: string): void => notice(`halab: ${text}`);
   const lab = await interruptible((signal) =>
-    startLabWith({ ...shapeOf(options), topology, profile, dir, timeout, signal, onProgress }, { mode }),
+    startLabWith(
+      { ...shapeOf(options), topology, profile, dir, allowOtherUsers, timeout, signal, onProgress },
+      { mode },
+    ),
   );
   let child: ResultPromise | undefined;
   // The command decides what a signal means. A terminal sends Ctrl-C to it directly.

@@ -3,6 +3,7 @@ import { LabError } from '../../base/errors.js';
 import { openOrMakeBlank } from '../../cluster/by-hand-lab.js';
 import { sharesAddress } from '../../cluster/plan/shared-address.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
+import { saveOtherUsers } from '../../cluster/state/other-users.js';
 import { placeOf } from '../../cluster/state/state-dir.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
 import { consentOf } from '../../tools/shared/script-consent.js';
@@ -22,6 +23,7 @@ export async function upBlank(topology: string | undefined, options: UpCommandOp
     runtimes: options,
     consent: consentOf(options),
   });
+  saveOtherUsers(lab.dir, options.allowOtherUsers);
   if (options.json === true) return printJson(await liveCluster({ dir: lab.dir }).status({ timeoutMs: 1000 }));
   const { name, hosts } = lab.plan;
   const addresses = sharesAddress(lab.plan)

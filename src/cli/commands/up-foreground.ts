@@ -18,14 +18,14 @@ export async function upForeground(
   timeout: number | undefined,
 ): Promise<void> {
   const parent = process.ppid;
-  const { name, profile, oneAddress } = options;
+  const { name, profile, oneAddress, allowOtherUsers } = options;
   // Without a name or directory the lab is private, so that several harnesses can run at once.
   const dir = options.dir === undefined && name === undefined ? undefined : placeOf(options).dir;
   const consent = consentOf(options);
   const onProgress = (text: string): void => notice(`halab: ${text}`);
   const lab = await interruptible((signal) =>
     startLabWith(
-      { ...shapeOf(options), topology, profile, dir, name, oneAddress, timeout, signal, onProgress },
+      { ...shapeOf(options), topology, profile, dir, name, oneAddress, allowOtherUsers, timeout, signal, onProgress },
       consent,
     ),
   );

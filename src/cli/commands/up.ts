@@ -9,6 +9,7 @@ import { containersOf, otherServices } from '../../cluster/plan/containers.js';
 import { CLIENT_PRINCIPAL } from '../../cluster/plan/kerberos.js';
 import { productName } from '../../dashboard/releases.js';
 import { rolesOf, servicesOf } from '../../observe/cluster-state.js';
+import { allowsOtherUsers } from '../../cluster/state/other-users.js';
 import { placeOf, stateDir } from '../../cluster/state/state-dir.js';
 import { bringUp } from '../../cluster/up.js';
 import { upInPlace, type Started } from '../../cluster/up-in-place.js';
@@ -29,6 +30,7 @@ export interface UpCommandOptions extends PlaceOptions, ScriptOptions, ShapeOpti
   readonly compose?: ComposeOption;
   readonly timeout?: string;
   readonly oneAddress?: boolean;
+  readonly allowOtherUsers?: boolean;
   readonly foreground?: boolean;
   readonly blank?: boolean;
   readonly hosts?: readonly string[];
@@ -61,6 +63,7 @@ export function startLab(
     compose: options.compose ?? true,
     profile: options.profile,
     oneAddress: options.oneAddress,
+    allowOtherUsers: options.allowOtherUsers,
     shape: shapeOf(options),
     reset: options.reset,
     endpoints: options,
@@ -141,6 +144,7 @@ function upText({ lab: { plan }, status, variant }: Started, tookMs: number, pla
     `  Profile    ${status.profile}${overridden.length === 0 ? '' : `, with --set ${overridden.join(', ')}`}`,
     ...(releases.size === 0 ? [] : [`  Apache     ${[...releases].sort().join(', ')}`]),
     ...(isKerberized ? [`  Kerberos   ${CLIENT_PRINCIPAL}; \`halab conf DIR\` writes its keytab and ticket`] : []),
+    ...(allowsOtherUsers(status.dir) ? ['  Access     all users of this machine, until --no-allow-other-users'] : []),
     ...web.map((url) => `  Web UI     ${url}`),
     `  Directory  ${status.dir}`,
     `  Logs       ${stateDir(status.dir).logsDir}`,

@@ -36,6 +36,8 @@ export function addLabCommands(halab: HalabCommand): void {
     .option('--hosts <hosts>', 'Names of the blank hosts (default: m1,m2,m3)', (text) => text.split(/\s*,\s*/))
     .option('--timeout <seconds>', "Time limit for starting (default: 60; with Apache's daemons, 180)")
     .option('--one-address', 'Put all hosts on 127.0.0.1, with different ports')
+    .option('--allow-other-users', "Let every user of this machine connect to the lab's ports; the lab remembers it")
+    .option('--no-allow-other-users', 'On Linux, admit only your account and root (the default for a new lab)')
     .addOption(
       new Option('--compose <file>', 'Compose file that names the hosts; can be repeated (default: the nearest one)')
         .argParser((file, before: readonly string[] | false | undefined) => [...(before || []), file])

@@ -31,6 +31,9 @@ export function addResultCommands(halab: HalabCommand): void {
     .addOption(new Option('--profile <profile>', "Apache's timers, or short ones (default: fast)").choices(PROFILES))
     .option('-D, --define <key=value>', 'Like --set, for Hadoop properties only', property)
     .addOption(new Option('--scripts <mode>', 'Run or stub your scripts').choices(SCRIPT_MODES).default('stub'))
+    .addOption(
+      new Option('--allow-other-users', "Let every user of this machine connect to the lab's ports").conflicts('drill'),
+    )
     .option('--dir <dir>', "Keep the lab's data and logs in this directory")
     .addOption(
       new Option('--start-timeout <seconds>', 'Time limit for starting the lab').default('120').conflicts('drill'),

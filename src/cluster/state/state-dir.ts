@@ -163,6 +163,8 @@ export const runLockFile = (dir: string): string => join(dir, NAMES.pids, 'run.l
 /** What is broken on purpose (base/fault-file.ts). */
 export const faultHistoryFile = (dir: string): string => join(dir, NAMES.events, 'faults.jsonl');
 export const faultsFile = (dir: string): string => join(dir, NAMES.faults, 'in-force.json');
+/** Present if other accounts may connect to the lab's ports (other-users.ts). */
+export const otherUsersFile = (dir: string): string => join(dir, NAMES.pids, '.allow-other-users');
 /** The lab and the role that a pid file belongs to; undefined for a pid file outside a lab. */
 export function roleOfPidFile(path: string): { readonly dir: string; readonly id: string } | undefined {
   const role = { dir: dirname(dirname(path)), id: basename(path, '.pid') };

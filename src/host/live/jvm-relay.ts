@@ -1,16 +1,22 @@
 /**
  * Applies the network faults for the JVMs of a lab, whose agent (lab/agent) makes one request for each connection:
  *
- *   connect ADDRESS PORT ROLE   The JVM wants to connect there.
- *   join ADDRESS PORT ROLE      The same, for a socket that has waited and is now connected to the agent.
- *   accept ADDRESS PORT ROLE    The JVM has accepted a client of this machine there, and passes its bytes on.
+ *   connect ADDRESS PORT from=PORT ROLE   The JVM wants to connect there, from this port of its host.
+ *   join ADDRESS PORT ROLE                The same, for a socket that has waited and is now connected to the agent.
+ *   accept ADDRESS PORT ROLE              The JVM has accepted a client of this machine there, and passes its bytes on.
+ *   screen ADDRESS PORT ROLE              The same for a peer that may be a client or a role, so no fault applies.
  *
  * The answer is `open PORT` (connect to this port of the relay, once), `refused`, `outside` (not an address of the lab)
  * or `wait` (no SYN gets through). `wait` is followed by `refused`, or by `reachable`, after which the agent joins.
+ *
+ * The agent also keeps one connection open, on which it asks about each connection that its JVM accepts:
+ *
+ *   peer ADDRESS PORT on=PORT ROLE        The answer is `direct`, `refused`, or the verb to use: `accept` or `screen`.
  */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import type { Endpoint, Stream, StreamHandler } from '../host.js';
+import type { AccountGuard } from './account-guard.js';
 import type { LiveFaults } from './faults.js';
 import { lineSplitter } from './lines.js';
 import { liveNet } from './net.js';
@@ -33,6 +39,8 @@ const HIGH_MARK_BYTES = 1024 * 1024;
 
 export interface RelayedRole {
   readonly address: string;
+  /** Its ports that do not speak HTTP. */
+  readonly ports: readonly number[];
   readonly faults: LiveFaults;
   isPoweredOff(): boolean;
 }
@@ -41,35 +49,73 @@ export interface JvmRelayOptions {
   /** Undefined for a role that the lab does not have. */
   role(id: string): RelayedRole | undefined;
   isLabAddress(address: string): boolean;
+  readonly guard: AccountGuard;
+  /** Returns the screen for the requests of one client (wire/http/request-screen.ts). */
+  newScreen(): (chunk: Buffer) => Buffer | undefined;
 }
+
+/** The connections that the relay has opened to JVMs for clients that it screens. */
+const screened = new Set<Socket>();
 
 /** Resolves with its server, which listens on a free port of 127.0.0.1. */
-export function startJvmRelay(options: JvmRelayOptions): Promise<Server> {
-  return listen((request) => {
-    const lines = lineSplitter((line) => {
-      request.off('data', lines.data);
-      serve(request, line, options);
-    });
-    request.on('data', lines.data).on('end', () => request.destroy());
-  });
+export async function startJvmRelay(options: JvmRelayOptions): Promise<Server> {
+  const { guard } = options;
+  const server = await listen(
+    (request) => guard.admitsSocket(request),
+    (request) => {
+      const lines = lineSplitter((line) => {
+        if (!line.startsWith('peer ')) request.off('data', lines.data);
+        serve(request, line, options);
+      });
+      request.on('data', lines.data).on('end', () => request.destroy());
+    },
+  );
+  guard.watch({ host: MACHINE, port: (server.address() as AddressInfo).port });
+  return server;
 }
 
+const REQUEST = /^(connect|join|accept|screen|peer) (\S+) (\d{1,5}) (?:(?:from|on)=(\d{1,5}) )?(.+)$/;
+
 function serve(request: Socket, line: string, options: JvmRelayOptions): void {
-  const [, verb, named = '', port, id = ''] = /^(connect|join|accept) (\S+) (\d{1,5}) (.+)$/.exec(line) ?? [];
+  const [, verb, named = '', port, ownPort, id = ''] = REQUEST.exec(line) ?? [];
   const role = options.role(id);
   if (role === undefined || Number(port) > 65_535) {
     request.end('invalid request\n');
     return;
   }
+  const own = { host: role.address, port: Number(ownPort) };
+  if (verb === 'peer') {
+    const peer = { host: named, port: Number(port) };
+    request.write(`${options.guard.admits(peer, own) ? routeOf(peer, own, role) : 'refused'}\n`);
+    return;
+  }
   // To a role, this machine is its own host.
   const host = [MACHINE, '0.0.0.0', '0:0:0:0:0:0:0:0', '0:0:0:0:0:0:0:1'].includes(named) ? role.address : named;
   const target = { host, port: Number(port) };
-  if (!options.isLabAddress(verb === 'accept' ? host : role.faults.listenerOf(host))) request.end('outside\n');
-  else if (verb === 'accept') relayClient(request, role, target);
-  else relayConnect(request, role, target, verb === 'connect');
+  const isInbound = verb === 'accept' || verb === 'screen';
+  // A JVM may write and close before the relay has accepted, and a closed socket has no owner.
+  const admits = (socket: Socket): boolean =>
+    (socket.remotePort === own.port && socket.remoteAddress === own.host) || options.guard.admitsSocket(socket);
+  const offer: Offer = (then) => offerPort(request, admits, then);
+  if (!options.isLabAddress(isInbound ? host : role.faults.listenerOf(host))) request.end('outside\n');
+  else if (!isInbound) relayConnect(request, role, target, verb === 'connect', offer);
+  else if (verb === 'accept' && role.faults.refuses(MACHINE, target.port)) request.end('refused\n');
+  else offer((client) => client && relayClient(client, role, target, verb === 'accept', options.newScreen()));
 }
 
-function relayConnect(request: Socket, role: RelayedRole, target: Endpoint, mayWait: boolean): void {
+/** Answers a request with a port for one connection. `then` receives undefined if none arrives. */
+type Offer = (then: (socket: Socket | undefined) => void) => void;
+
+/** Roles apply faults to the connections that they open. A client may not, and it may be a web browser. */
+function routeOf(peer: Endpoint, own: Endpoint, role: RelayedRole): 'direct' | 'accept' | 'screen' {
+  if (peer.host === MACHINE && own.host !== MACHINE) return 'accept';
+  // On Linux, a client's connection leaves from the machine's address. On macOS, it leaves from its target's.
+  const mayBeClient = peer.host === (process.platform === 'linux' ? MACHINE : own.host);
+  if (!mayBeClient || role.ports.includes(own.port)) return 'direct';
+  return screened.values().some(({ localPort }) => localPort === peer.port) ? 'direct' : 'screen';
+}
+
+function relayConnect(request: Socket, role: RelayedRole, target: Endpoint, mayWait: boolean, offer: Offer): void {
   let state: 'connecting' | 'waiting' | 'open' = 'connecting';
   const wait = (): void => {
     if (state !== 'connecting' || !mayWait) return;
@@ -95,7 +141,7 @@ function relayConnect(request: Socket, role: RelayedRole, target: Endpoint, mayW
         }
         state = 'open';
         stream.pause();
-        offerPort(request, (jvm) => {
+        offer((jvm) => {
           if (jvm === undefined) return stream.destroy();
           joined = join(stream, jvm, role);
           stream.resume();
@@ -117,22 +163,33 @@ function relayConnect(request: Socket, role: RelayedRole, target: Endpoint, mayW
 }
 
 /** As on the accepting side of halab's own roles, only cuts, silence and refusals apply. */
-function relayClient(request: Socket, role: RelayedRole, target: Endpoint): void {
-  if (role.faults.refuses(MACHINE, target.port)) {
-    request.end('refused\n');
-    return;
-  }
-  offerPort(request, (client) => {
-    if (client === undefined) return;
-    const stream = new LiveStream(client, undefined);
-    const jvm = connect({ ...target, localAddress: RELAYED_ADDRESS, allowHalfOpen: true, noDelay: true });
-    stream.start(join(stream, jvm, role));
-    role.faults.follow(stream, MACHINE);
+function relayClient(
+  client: Socket,
+  role: RelayedRole,
+  target: Endpoint,
+  hasFaults: boolean,
+  screen: ReturnType<JvmRelayOptions['newScreen']>,
+): void {
+  const stream = new LiveStream(client, undefined);
+  const localAddress = hasFaults ? RELAYED_ADDRESS : target.host;
+  const jvm = connect({ ...target, localAddress, allowHalfOpen: true, noDelay: true });
+  if (!hasFaults) screened.add(jvm.on('close', () => screened.delete(jvm)));
+  const joined = join(stream, jvm, role);
+  stream.start({
+    ...joined,
+    onData(chunk) {
+      if (jvm.destroyed) return;
+      const refusal = screen(chunk);
+      if (refusal === undefined) return joined.onData(chunk);
+      jvm.destroy();
+      stream.write(refusal);
+      stream.end();
+    },
   });
+  if (hasFaults) role.faults.follow(stream, MACHINE);
 }
 
-/** Answers with a port for one connection. `then` receives undefined if none arrives. */
-function offerPort(request: Socket, then: (socket: Socket | undefined) => void): void {
+function offerPort(request: Socket, admits: (socket: Socket) => boolean, then: Parameters<Offer>[0]): void {
   let isOver = false;
   const finish = (socket?: Socket): void => {
     if (isOver) return void socket?.destroy();
@@ -140,7 +197,7 @@ function offerPort(request: Socket, then: (socket: Socket | undefined) => void):
     void listening.then((server) => server.close()).catch(() => {});
     then(socket);
   };
-  const listening = listen(finish);
+  const listening = listen(admits, finish);
   listening.then(
     (server) => request.write(`open ${(server.address() as AddressInfo).port}\n`),
     () => request.destroy(),
@@ -166,9 +223,11 @@ function join(stream: Stream, jvm: Socket, role: RelayedRole): StreamHandler {
   };
 }
 
-async function listen(onConnection: (socket: Socket) => void): Promise<Server> {
+async function listen(admits: (socket: Socket) => boolean, onConnection: (socket: Socket) => void): Promise<Server> {
   const server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) => {
-    onConnection(socket.on('error', () => {}));
+    socket.on('error', () => {});
+    if (admits(socket)) onConnection(socket);
+    else socket.resetAndDestroy();
   });
   await once(server.listen(0, MACHINE), 'listening');
   return server.on('error', () => {});

@@ -9,6 +9,7 @@ import { withExceptionBelow } from '../../base/java-exception.js';
 import type { LabEvent } from '../../base/events.js';
 import { SeededRandom } from '../../base/prng.js';
 import type { Host } from '../host.js';
+import type { AccountGuard } from './account-guard.js';
 import { liveClock } from './clock.js';
 import { liveDisk } from './disk.js';
 import { DiskTrouble } from './disk-trouble.js';
@@ -40,6 +41,8 @@ export interface LiveHostOptions {
   readonly env?: NodeJS.ProcessEnv | undefined;
   /** Where it learns what is broken on purpose; absent: nothing ever is. */
   readonly faults?: FaultSource | undefined;
+  /** Decides which accounts may connect to its listeners. Default: all. */
+  readonly guard?: AccountGuard | undefined;
   /** Default `info`. */
   readonly logLevel?: LogLevel | undefined;
 }

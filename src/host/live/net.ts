@@ -7,6 +7,7 @@ import { createServer, isIP, Socket } from 'node:net';
 import { LabError } from '../../base/errors.js';
 import type { ConnectOptions, Endpoint, Listener, Net, Stream, StreamHandler, TlsServer } from '../host.js';
 import { endpointText } from '../../base/host-port.js';
+import type { AccountGuard } from './account-guard.js';
 import { liveClock } from './clock.js';
 import { listenError, streamError } from './errors.js';
 import type { LiveFaults } from './faults.js';
@@ -44,10 +45,12 @@ export interface LiveNetOptions {
   readonly hosts?: ReadonlyMap<string, string> | undefined;
   /** The caller has already waited for the latency of the handshake. */
   readonly skipsHandshake?: boolean;
+  /** Decides which accounts may connect to its listeners. Default: all. */
+  readonly guard?: AccountGuard | undefined;
 }
 
 export function liveNet(
-  { address, localhost = address, hosts, skipsHandshake = false }: LiveNetOptions,
+  { address, localhost = address, hosts, skipsHandshake = false, guard }: LiveNetOptions,
   faults?: LiveFaults,
 ): Net {
   /** Without asking anyone: an address, or a name of the table. */
@@ -92,7 +95,7 @@ export function liveNet(
     const host = (await resolve(endpoint.host))[0]!;
     const server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) => {
       const from = faults === undefined ? undefined : socket.remoteAddress;
-      if (from !== undefined && faults!.refuses(from, socket.localPort!)) {
+      if (guard?.admitsSocket(socket) === false || (from !== undefined && faults!.refuses(from, socket.localPort!))) {
         socket.resetAndDestroy();
         return;
       }
@@ -112,6 +115,7 @@ export function liveNet(
     server.on('error', () => {});
     const bound = server.address();
     const port = bound !== null && typeof bound === 'object' ? bound.port : endpoint.port;
+    guard?.watch({ host, port });
     return {
       endpoint: { host, port },
       async close() {

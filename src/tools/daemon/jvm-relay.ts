@@ -7,13 +7,16 @@ import { updateJvmHosts } from '../../cluster/runtime/apache/hosts.js';
 import { hasLiveJvm, jvmRoles, relayFiles, summarizeLogs } from '../../cluster/runtime/apache/relay-process.js';
 import { updateKeytab } from '../../cluster/kerberos/realm.js';
 import { openLab } from '../../cluster/lab.js';
-import { hostOf, type PlannedRole } from '../../cluster/plan/plan.js';
+import { hostOf, hostsTable, type PlannedRole } from '../../cluster/plan/plan.js';
+import { labGuard } from '../../cluster/state/other-users.js';
 import { eventsFile, faultsFile } from '../../cluster/state/state-dir.js';
 import { LiveFaults } from '../../host/live/faults.js';
 import { createLiveHost } from '../../host/live/index.js';
 import { type RelayedRole, startJvmRelay } from '../../host/live/jvm-relay.js';
+import { localNames } from '../../host/live/local-names.js';
 import { powerMarker } from '../../host/live/powered-off.js';
 import { standardErrorLog } from '../../host/live/sink.js';
+import { requestScreen } from '../../wire/http/request-screen.js';
 import { report } from '../shared/terminal.js';
 
 const POLL_MS = 1000;
@@ -51,7 +54,7 @@ async function relay(dir: string): Promise<void> {
     faults.onChange(updateFiles);
     void updateFiles();
     const isPoweredOff = (): boolean => existsSync(powerMarker(faultsFile(dir), host));
-    return { address: hostOf(lab.plan, host).address, faults, isPoweredOff };
+    return { address: hostOf(lab.plan, host).address, ports: role.ports, faults, isPoweredOff };
   };
   /** Hosts and roles can join a running lab. */
   const refresh = (): void => {
@@ -71,6 +74,8 @@ async function relay(dir: string): Promise<void> {
   const server = await startJvmRelay({
     role: (id) => refreshed(() => roles.get(id)),
     isLabAddress: (address) => refreshed(() => lab.plan.hosts.some((host) => host.address === address)),
+    guard: labGuard(dir, (text) => logStream.write(`${text}\n`)),
+    newScreen: () => requestScreen({ isLocalName: (name) => localNames(hostsTable(lab.plan))(name) }),
   });
   writeFileSync(`${files.port}.${process.pid}`, `${(server.address() as AddressInfo).port}\n`);
   renameSync(`${files.port}.${process.pid}`, files.port);

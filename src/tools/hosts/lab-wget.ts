@@ -5,10 +5,11 @@
 import { once } from 'node:events';
 import { readFileSync, statSync } from 'node:fs';
 import { createServer, request, type Server } from 'node:http';
-import { connect, type AddressInfo } from 'node:net';
+import { connect, type AddressInfo, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { orElse } from '../../base/or-else.js';
+import { labGuard } from '../../cluster/state/other-users.js';
 import { exitCodeOfChild } from '../../host/live/exec.js';
 import { onHost } from '../shared/on-host.js';
 import { report } from '../shared/terminal.js';
@@ -24,9 +25,14 @@ async function wget(argv: readonly string[]): Promise<number> {
   const routes = routesIn(readFileSync(join(process.env.CURL_HOME ?? '', '.curlrc'), 'utf8'));
   const proxy = proxyTo(routes).listen(0, LOOPBACK).unref();
   await once(proxy, 'listening');
+  const { port } = proxy.address() as AddressInfo;
+  // The proxy connects to the lab as this user.
+  const guard = labGuard(process.env.HALAB_DIR ?? '', () => {});
+  guard.watch({ host: LOOPBACK, port });
+  proxy.on('connection', (socket: Socket) => guard.admitsSocket(socket) || socket.resetAndDestroy());
   const file = inputFileOf(argv);
   const list = file === '-' ? readFileSync(0, 'utf8') : file ? textOf(onHost(file)) : '';
-  const address = `http://${LOOPBACK}:${(proxy.address() as AddressInfo).port}`;
+  const address = `http://${LOOPBACK}:${port}`;
   const words = wgetWords(argv, routes, address, list.match(/\S+/g) ?? []) ?? argv;
   const { execa } = await import('execa');
   const stdin = file === '-' ? Buffer.from(list) : 'inherit';

@@ -15,6 +15,7 @@ import { confinedNet } from '../../cluster/sandbox/confined-net.js';
 import { readHostsFile } from '../../cluster/state/hosts-file.js';
 import { labExec, machineExec } from '../../cluster/sandbox/lab-exec.js';
 import { hostSetup } from '../../config/package-root.js';
+import { labGuard } from '../../cluster/state/other-users.js';
 import { processScripts } from '../../cluster/state/script-choice.js';
 import { isByHand, isKerberized, logFile, stateDir } from '../../cluster/state/state-dir.js';
 import { clientUser, surroundings, userName } from '../../cluster/plan/surroundings.js';
@@ -174,8 +175,9 @@ export function hostFor(context: RoleContext, id: string, options: HostOptions =
   const lab = context.env['HALAB_DIR'];
   const role = context.env['HALAB_ID'];
   const logStream = lab && role ? standardErrorLog(logFile(lab, role)) : process.stderr;
-  const host = createLiveHost({
+  const host: LiveHost = createLiveHost({
     id,
+    guard: lab ? labGuard(lab, (text) => host.log.warn(text)) : undefined,
     address: context.address,
     localhost: context.confHost?.address,
     root: context.root,

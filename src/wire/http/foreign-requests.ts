@@ -7,6 +7,8 @@ import { isAddress, isLoopback, parseHostPort } from '../../base/host-port.js';
 import type { Host } from '../../host/host.js';
 import type { RequestHead } from './parser.js';
 
+export const REFUSAL_HEADERS = { 'Content-Type': 'text/plain;charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
+
 /** The start pages. Opening one changes nothing, and the page that links to it cannot read it. */
 const START_PAGE = /^\/(\w+\.html)?$/;
 

@@ -7,7 +7,7 @@ import { printable } from '../../base/printable.js';
 import type { Endpoint, Host, Listener, Stream, StreamHandler, Timer, TlsServer } from '../../host/host.js';
 import { BodyStream, BodyWriter, encodeHead, isStreamed, writeBody } from './body.js';
 import type { BodySource } from './body.js';
-import { foreignRequestReason } from './foreign-requests.js';
+import { foreignRequestReason, REFUSAL_HEADERS } from './foreign-requests.js';
 import { RequestParser } from './parser.js';
 import type { HttpHeaders, RequestHead } from './parser.js';
 
@@ -72,8 +72,6 @@ export async function createHttpServer(
 
 const IDLE_MS = 60_000;
 const MAX_AHEAD_BYTES = 256 * 1024;
-
-const REFUSAL_HEADERS = { 'Content-Type': 'text/plain;charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
 
 const REASONS: Readonly<Record<number, string>> = {
   200: 'OK',

@@ -57,6 +57,13 @@ public class SocketProbe {
             if (selector.select() > 0) echo(server.getChannel().accept().socket());
         });
         return "serving";
+      case "drop":
+        // As a ZooKeeper server does with a peer that has a larger id.
+        try (Socket dropped = words[0].equals("nio") ? SocketChannel.open().socket() : new Socket()) {
+          dropped.connect(new InetSocketAddress(words[1], Integer.parseInt(words[2])));
+          dropped.getOutputStream().write("last words".getBytes());
+        }
+        return "dropped";
       case "resolve":
         return InetAddress.getByName(rest).getHostAddress();
       case "fence":

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { afterAll, expect, test } from 'vitest';
+import { AccountGuard } from '../../../src/host/live/account-guard.js';
 import { LiveFaults } from '../../../src/host/live/faults.js';
 import { createLiveHost } from '../../../src/host/live/index.js';
 import { startJvmRelay } from '../../../src/host/live/jvm-relay.js';
@@ -14,8 +15,14 @@ const { eventsFile, faults: source } = lab.follow('nn2', 'm2');
 const { log, emit, random } = createLiveHost({ id: 'nn2', eventsFile });
 const applied = (version: number): void => emit({ type: 'FaultsApplied', version });
 const faults = new LiveFaults({ ...source, role: 'nn2', isJvm: true, log, random, env: {}, applied });
-const role = { address: `${network}.2`, faults, isPoweredOff: () => false };
-const relay = await startJvmRelay({ role: () => role, isLabAddress: () => true });
+const role = { address: `${network}.2`, ports: [], faults, isPoweredOff: () => false };
+const guard = new AccountGuard({ allowsOthers: () => false, warn: () => {} });
+const relay = await startJvmRelay({
+  role: () => role,
+  isLabAddress: () => true,
+  guard,
+  newScreen: () => () => undefined,
+});
 
 const target = createServer((socket) => socket.destroy()).listen(0, `${network}.1`);
 await once(target, 'listening');

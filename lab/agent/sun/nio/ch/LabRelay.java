@@ -2,9 +2,11 @@ package sun.nio.ch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -13,14 +15,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
-/** LabRelay is one request to the lab's relay. src/host/live/jvm-relay.ts defines the protocol. */
+/** LabRelay is a connection to the lab's relay. src/host/live/jvm-relay.ts defines the protocol. */
 final class LabRelay implements Closeable {
   private static final Path PORT_FILE = Path.of(System.getProperty("halab.relay"));
   /** How long a relay that is starting may take to write its port file. */
   private static final long START_LIMIT_NS = 30_000_000_000L;
   private static final long POLL_NS = 20_000_000;
+  private static final int ANSWER_BYTES = 64;
 
   private final Socket socket;
+  private final InputStream input;
   private final StringBuilder line = new StringBuilder();
 
   LabRelay(String request) throws IOException {
@@ -29,6 +33,11 @@ final class LabRelay implements Closeable {
     } catch (IOException | NumberFormatException error) {
       throw new SocketException("The lab's relay is not running. `halab heal` starts it. (" + error + ")");
     }
+    input = new BufferedInputStream(socket.getInputStream(), ANSWER_BYTES);
+    send(request);
+  }
+
+  void send(String request) throws IOException {
     socket.getOutputStream().write((request + " " + System.getProperty("halab.role") + "\n").getBytes(UTF_8));
   }
 
@@ -70,7 +79,7 @@ final class LabRelay implements Closeable {
   /** Throws SocketTimeoutException, after which it can be called again. */
   String answer(int timeoutMs) throws IOException {
     socket.setSoTimeout(timeoutMs);
-    for (int next; (next = socket.getInputStream().read()) != '\n'; line.append((char) next))
+    for (int next; (next = input.read()) != '\n'; line.append((char) next))
       if (next < 0) throw new SocketException("The lab's relay closed the connection");
     String answer = line.toString();
     line.setLength(0);

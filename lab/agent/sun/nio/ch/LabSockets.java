@@ -44,7 +44,7 @@ final class LabSockets {
     InetSocketAddress target = (InetSocketAddress) remote;
     if (Net.localAddress(fd).getPort() == 0) Net.bind(family, fd, HOST, 0);
     String endpoint = target.getAddress().getHostAddress() + " " + target.getPort();
-    LabRelay relay = new LabRelay("connect " + endpoint);
+    LabRelay relay = new LabRelay("connect " + endpoint + " from=" + Net.localAddress(fd).getPort());
     LabGate gate = null;
     try {
       String answer = relay.answer();
@@ -64,22 +64,23 @@ final class LabSockets {
     }
   }
 
-  /** Roles apply faults to the connections that they open. A client on this machine may not, so it is relayed here. */
+  /** The relay decides whether a connection is refused, reaches the daemon directly, or passes through the relay. */
   static int accept(FileDescriptor fd, FileDescriptor accepted, InetSocketAddress[] peer) throws IOException {
     for (;;) {
       int result = Net.accept(fd, accepted, peer);
-      // Where all hosts share the machine's address, a client cannot be told from a role.
-      if (result <= 0 || IS_OWN.get() != null || HOST.equals(MACHINE)) return result;
-      if (peer[0].getAddress().equals(RELAYED)) {
-        peer[0] = new InetSocketAddress(MACHINE, peer[0].getPort());
+      if (result <= 0 || IS_OWN.get() != null) return result;
+      int port = Net.localAddress(accepted).getPort();
+      String route = LabPeers.routeOf(peer[0], port);
+      if (route.equals(LabPeers.REFUSED)) LabPeers.refuse(accepted);
+      if (route.equals(LabPeers.REFUSED) || route.equals(LabPeers.DIRECT)) {
+        if (peer[0].getAddress().equals(RELAYED)) peer[0] = new InetSocketAddress(MACHINE, peer[0].getPort());
         return result;
       }
-      if (!peer[0].getAddress().equals(MACHINE)) return result;
       FileDescriptor own = IOUtil.newFD(IOUtil.fdVal(accepted));
       IOUtil.setfdVal(accepted, -1);
       ProtocolFamily family = Net.isIPv6Available() ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET;
       SocketChannel client = new SocketChannelImpl(SelectorProvider.provider(), family, own, peer[0]);
-      String request = "accept " + HOST.getHostAddress() + " " + client.socket().getLocalPort();
+      String request = route + " " + HOST.getHostAddress() + " " + port;
       LabPump.inBackground(() -> LabPump.relay(client.socket(), request));
       // ZooKeeper expects a connection once its selector has reported one. Any other connection also ends this wait.
       Net.poll(fd, Net.POLLIN, RELAY_LIMIT_MS);
