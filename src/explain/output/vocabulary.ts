@@ -2,6 +2,7 @@
  * Tells the words of Hadoop's messages from names. A message can have a name anywhere, so `--redact` keeps only what
  * it knows instead of removing only what it recognizes.
  */
+import { LOG_PAIRS } from './log-pairs.js';
 import { LOG_WORDS } from './log-words.js';
 
 /** Words of the JDK, operating systems, shells and Kerberos, which the jars lack. */
@@ -20,6 +21,23 @@ function isWord(text: string): boolean {
   return word.length === 1 || words.has(word) || (word.length > 4 && words.has(word.replace(/(?:s|d|ed|ing|ly)$/, '')));
 }
 
+/** Pairs of the JDK, operating systems and halab's reports, which the jars lack. */
+const OTHER_PAIRS = `core-site hdfs-site hadoop-ha stop-the the-world out-of of-memory in-progress read-only time-out
+  pool-thread client-thread non-zero`;
+
+let pairs: ReadonlySet<string> | undefined;
+
+/** Whether it joins words that no message joins, as the name `data-backup` does. Upper case is for constants. */
+function hasUnknownPair(token: string): boolean {
+  pairs ??= new Set(`${LOG_PAIRS} ${OTHER_PAIRS}`.split(/\s+/));
+  const known = pairs;
+  return token
+    .matchAll(/(?<![a-z])([a-z]+)[_-](?=([a-z]+))/gi)
+    .some(
+      ([, first = '', second = '']) => /[a-z]/.test(first + second) && !known.has(`${first}-${second}`.toLowerCase()),
+    );
+}
+
 /** A word, or a compound such as `rpc-timeout`, `a.b.C` or `host_1`. */
 export const TOKEN = /[\p{L}\p{M}\d]+(?:[._$-]+[\p{L}\p{M}\d]+)*/gu;
 
@@ -35,9 +53,10 @@ const SAFE_FORMS = new RegExp(
   ].join('|')})$`,
 );
 
-/** Whether a token may be a name: it has a part that is no known word, or it mixes words and digits. */
+/** Whether a token may be a name: it has an unknown word or pair of words, or it mixes words and digits. */
 export function isUnknown(token: string): boolean {
   if (SAFE_FORMS.test(token)) return false;
+  if (hasUnknownPair(token)) return true;
   const parts = token.replace(/\$\d+/g, '').match(/\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|[^._$-]/gu) ?? [];
   return !parts.every((part) => /^[a-z]+$/i.test(part) && isWord(part));
 }

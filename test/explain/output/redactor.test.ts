@@ -38,6 +38,7 @@ test.each([
   ['as user Mark.Long', 'as user user-1'],
   ['/hadoop-ha/2024 and journal id: 2024', '/hadoop-ha/cluster-1 and journal id: cluster-1'],
   ['acquired by nodename 31337@oak', 'acquired by nodename 31337@host-1'],
+  ['Lost data-backup, then sync_store and Backup-Node', 'Lost name-1, then name-2 and name-3'],
   ['Call From oak.exa…', 'Call From …'],
 ])('%j', (text, expected) => expect(redacted(text)).toBe(expected));
 
