@@ -24,6 +24,7 @@ import {
 import type { RunResult } from '../report/result.js';
 import { clientEnvironment } from './client-environment.js';
 import { callTimesReader } from './client-test-calls.js';
+import { shownArguments } from '../base/shown/command.js';
 import { CommandRunner } from './client-test-command.js';
 import { expectationsForClient, isEffect } from './client-test-expectations.js';
 import { type DrillChoice, type SelectedDrill, selectDrills } from './client-test-selection.js';
@@ -88,7 +89,16 @@ export async function testClient(command: readonly string[], options: ClientTest
   const survived = results.every(({ outcome }) => outcome === 'survived');
   const skipped = drills.slice(results.length + notRun.length).map(({ drill }) => drill.name);
   const passed = results.length > 0 && results.every(isAccepted);
-  return { command, survived, drills: results, skipped, passed, excluded, ...(notRun.length === 0 ? {} : { notRun }) };
+  const shown = shownArguments(command);
+  return {
+    command: shown,
+    survived,
+    drills: results,
+    skipped,
+    passed,
+    excluded,
+    ...(notRun.length === 0 ? {} : { notRun }),
+  };
 }
 
 /** The drill without its own workload, on the user's cluster, healed at the end. */

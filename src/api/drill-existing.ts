@@ -16,6 +16,7 @@ import { stepText } from '../drill/runner/words.js';
 import { rolesOf } from '../observe/cluster-state.js';
 import type { RunResult } from '../report/result.js';
 import { runRecorded, type LiveOptions } from './drill-live.js';
+import { shownHadoopValue } from '../config/hadoop/shown.js';
 
 interface ExistingOptions extends LiveOptions {
   readonly nameservice?: string | undefined;
@@ -86,6 +87,8 @@ async function unavailableRoles(lab: Lab, nameservice: string): Promise<readonly
   return rolesOf(state).flatMap(({ id, answers, detail }) => (answers ? [] : `${id} (${detail})`));
 }
 
+const shown = (key: string, value: string | undefined): string | undefined => value && shownHadoopValue(key, value);
+
 function differencesOf({ overrides, topology }: Drill, conf: Configuration): string[] {
   const hadoop = [...overrides.hadoop, ...overrides.unset.map((key) => [key, undefined] as const)];
   return [
@@ -94,8 +97,10 @@ function differencesOf({ overrides, topology }: Drill, conf: Configuration): str
       .filter(([key, value]) =>
         value === undefined ? conf.sourceOf(key) !== 'default' && conf.get(key) !== undefined : conf.get(key) !== value,
       )
-      .map(([key, value = 'unset']) => `${key} ${value} (the lab has ${conf.get(key) ?? 'none'})`),
-    ...overrides.zoo.map(([key, value]) => `${key} ${value} in zoo.cfg (not compared)`),
+      .map(
+        ([key, value]) => `${key} ${shown(key, value) ?? 'unset'} (the lab has ${shown(key, conf.get(key)) ?? 'none'})`,
+      ),
+    ...overrides.zoo.map(([key, value]) => `${key} ${shown(key, value)} in zoo.cfg (not compared)`),
   ];
 }
 

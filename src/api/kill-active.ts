@@ -3,6 +3,7 @@ import { openLiveArena } from '../arena/live.js';
 import { mappedServices } from '../base/cluster-map.js';
 import { messageOf } from '../base/errors.js';
 import { shellWord } from '../base/shell-word.js';
+import { shownFenceCommand } from '../base/shown/fencing.js';
 import { lossCauseOf } from '../bugs/lost-writes.js';
 import { chosenProfile, envOf, labSeenBy, type Lab } from '../cluster/plan/plan.js';
 import { userName } from '../cluster/plan/surroundings.js';
@@ -38,7 +39,7 @@ async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOp
     .map((each) => openLiveArena(lab, { nameservice: each.nameservice }));
   const flags = [
     target !== 'active' && `--target ${target}`,
-    command && `--with ${shellWord(command.line)}`,
+    command && `--with ${shellWord(shownFenceCommand(command.line))}`,
     command && command.on !== 'active' && `--on ${shellWord(command.on)}`,
     ns !== undefined && `--ns ${shellWord(ns)}`,
   ];

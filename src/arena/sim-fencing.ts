@@ -29,7 +29,7 @@ export function simulatedFencing(options: FencingOptions = {}): RunCommand {
     if (command.file === 'ssh') return ssh(command.args, host);
     return shell(command, options, (text) => {
       host.emit({ type: 'OutsideCommand', command: `fence command ${shownCommand(text)}`, outcome: 'stubbed' });
-      if (!told.has(text)) options.onUnknown?.(text);
+      if (!told.has(text)) options.onUnknown?.(shownCommand(text));
       told.add(text);
     });
   };

@@ -10,6 +10,8 @@ export interface UserScript {
   readonly command: string;
   /** Where the configuration names it, as file and line. */
   readonly source?: string;
+  /** Of a fence command: it follows a comma, which may be part of a password. */
+  readonly continues?: boolean;
   /** Of an env file: the statements that only a shell can evaluate. */
   readonly unevaluated?: readonly SourceLine[];
 }
@@ -20,6 +22,8 @@ export const CONFIGURED_KINDS = ['env-file', 'fence', 'topology'] as const;
 export interface SourceLine {
   readonly line: number;
   readonly text: string;
+  /** Set if it begins in the middle of a command. */
+  readonly continues?: true;
 }
 
 /** Whether the script may run. If not, the caller behaves as if it had succeeded. */

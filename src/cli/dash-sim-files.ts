@@ -14,6 +14,7 @@ import type { Profile } from '../config/profile.js';
 import type { DrillHeader, SavedDrill } from '../dashboard/sim/drill.js';
 import { parseDrill } from '../drill/file/drill.js';
 import { shapeOf, type ShapeOptions } from './shape-options.js';
+import { shownHadoopValue } from '../config/hadoop/shown.js';
 
 export interface SimFilesOptions extends ShapeOptions {
   readonly profile?: Profile;
@@ -94,7 +95,10 @@ export function saveDrill(given: string, files: SimFiles, write: (header: DrillH
   });
   parseDrill(text, file);
   try {
-    writeFileSync(file, text, { flag: 'wx' });
+    const hasSecret = Object.values(config)
+      .flatMap(Object.entries)
+      .some(([key, value]) => shownHadoopValue(key, value) !== value);
+    writeFileSync(file, text, { flag: 'wx', mode: hasSecret ? 0o600 : 0o666 });
     if (copy) {
       mkdirSync(copy.to);
       cpSync(copy.from, copy.to, { recursive: true });

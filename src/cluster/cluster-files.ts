@@ -31,6 +31,7 @@ import { makeDirectory } from '../host/live/make-directory.js';
 import { countedHosts, countedKeys, type Counted } from './counted.js';
 import { copyFile, copySite, type Keys } from './site-copy.js';
 import { ORIGIN_FILE } from './state/state-dir.js';
+import { PRIVATE } from './plan/copy-mode.js';
 
 export type ClusterTopology =
   /** `book`, `fast`, or a path: from the drill's file where it is relative. */
@@ -198,6 +199,7 @@ function writeZoo(text: string, dir: string, keys: Keys, withoutServers: boolean
   writeFileSync(
     join(dir, 'zoo.cfg'),
     Buffer.concat([Buffer.from(`${lines.join('\n')}\n`, 'latin1'), Buffer.from(added)]),
+    PRIVATE,
   );
   return [...ours.keys()].map((key, index) => [
     `${join(dir, 'zoo.cfg')}: line ${lines.length + index + 1}`,

@@ -50,6 +50,7 @@ export type { Lab } from './plan/plan.js';
 import { labCommand } from './state/lab-command.js';
 import { replaceFile } from './state/state-file.js';
 import { provideMyIds } from './first-use.js';
+import { PRIVATE } from './plan/copy-mode.js';
 
 export interface LabOptions {
   /** Topology file, or a directory with one or with the configuration files. Absent: the book's. */
@@ -418,6 +419,7 @@ export function saveLab(lab: Lab): void {
   mkdirSync(dirname(labFile), { recursive: true });
   const stored = { ...lab.plan, startedAt: lab.startedAt, installation: installationOf(lab.plan) };
   const scratch = `${labFile}.${process.pid}.new`;
-  writeFileSync(scratch, `${JSON.stringify(stored, null, 2)}\n`);
+  // The plan has the values of --set.
+  writeFileSync(scratch, `${JSON.stringify(stored, null, 2)}\n`, PRIVATE);
   renameSync(scratch, labFile);
 }

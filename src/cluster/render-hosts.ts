@@ -23,6 +23,7 @@ import { labScripts } from './state/script-choice.js';
 import { hostConf } from './state/state-dir.js';
 import { environmentOfCopy } from './plan/zoo-for-lab.js';
 import { replaceFile } from './state/state-file.js';
+import { PRIVATE } from './plan/copy-mode.js';
 
 /** Also writes the table of the hosts' paths, and resolves with it. */
 export async function renderHosts(lab: Lab, described: Described): Promise<PathTable> {
@@ -50,7 +51,8 @@ export async function renderHosts(lab: Lab, described: Described): Promise<PathT
   }
   // Each call rewrites the whole record.
   if (written.size > 0) ownDirectory(lab.dir, ...written.keys());
-  for (const [directory, files] of written) for (const [name, text] of files) replaceFile(join(directory, name), text);
+  for (const [directory, files] of written)
+    for (const [name, text] of files) replaceFile(join(directory, name), text, PRIVATE.mode);
   return refreshPathTables(lab, described);
 }
 

@@ -130,8 +130,10 @@ export function scriptsIn(conf: LoadedConfiguration, env: NodeJS.ProcessEnv = pr
         const ssh = kind === 'sshfence' ? ownSsh(env) : undefined;
         if (ssh !== undefined) return [{ kind: 'own-ssh', command: ssh, source }];
         return (kind === 'shell' ? argument.split(',') : [])
-          .filter((command) => !modelCommand(command).isTrivial)
-          .map((command) => ({ kind: 'fence', command, source }));
+          .map(
+            (command, index): UserScript => ({ kind: 'fence', command, source, ...(index > 0 && { continues: true }) }),
+          )
+          .filter(({ command }) => !modelCommand(command).isTrivial);
       }),
     );
   const topology = conf.get(TOPOLOGY_SCRIPT) ?? '';

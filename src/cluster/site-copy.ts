@@ -2,7 +2,7 @@
  * Copies one Hadoop configuration directory for a drill. The site files are rewritten from their parsed properties,
  * because their source may be included files, a manifest or an image's environment, none of which a copy would find.
  */
-import { copyFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LIMITS } from '../base/limits.js';
 import { xmlText } from '../base/xml-text.js';
@@ -16,6 +16,7 @@ import { isZooFileName } from '../config/topology.js';
 import { envFilesIn } from '../config/zoo.js';
 import { makeDirectory } from '../host/live/make-directory.js';
 import type { Places } from './plan/copy-places.js';
+import { PRIVATE } from './plan/copy-mode.js';
 
 export type Keys = readonly (readonly [key: string, value: string])[];
 
@@ -62,7 +63,8 @@ export function copySite(
 /** Replaces `to`, which may be a read-only copy from before. */
 export function copyFile(from: string, to: string): void {
   rmSync(to, { force: true });
-  copyFileSync(from, to);
+  // The original's directory may be all that protects it.
+  writeFileSync(to, readFileSync(from), { mode: (statSync(from).mode & 0o700) | PRIVATE.mode });
 }
 
 /** Copies workers, hadoop-env.sh and the like, following links. ZooKeeper's files are written separately. */
@@ -96,6 +98,6 @@ function writeSite(path: string, properties: readonly Property[]): Places {
     places.push([`${path}: line ${line + breaks}`, original === 0 ? file : `${file}: line ${original}`]);
     line += breaks + element.split('\n').length - 1;
   }
-  writeFileSync(path, `${xml}\n</configuration>\n`);
+  writeFileSync(path, `${xml}\n</configuration>\n`, PRIVATE);
   return places;
 }

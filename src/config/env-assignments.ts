@@ -241,11 +241,12 @@ function linesAt(text: string, offsets: readonly number[]): readonly SourceLine[
   const pending = offsets.map((offset) => Math.min(offset, text.trimEnd().length)).sort((a, b) => b - a);
   const found: SourceLine[] = [];
   let end = 0;
-  for (const [index, line] of text.split('\n').entries()) {
+  const lines = text.split('\n');
+  for (const [index, line] of lines.entries()) {
     end += line.length + 1;
     if ((pending.at(-1) ?? end) >= end) continue;
     while ((pending.at(-1) ?? end) < end) pending.pop();
-    found.push({ line: index + 1, text: line.trim() });
+    found.push({ line: index + 1, text: line.trim(), ...(lines[index - 1]?.endsWith('\\') && { continues: true }) });
   }
   return found;
 }

@@ -5,6 +5,7 @@
  */
 import { LabError } from '../base/errors.js';
 import { printableLine } from '../base/printable.js';
+import { shownCommand, shownContinuation } from '../base/shown/command.js';
 import type { ScriptPolicy, UserScript } from '../base/user-script.js';
 import { readInputFile } from './input-file.js';
 import { lenientTextIn } from './text-file.js';
@@ -41,7 +42,8 @@ export async function afterEnvFiles(
 
 /** One warning for each line of an env file that was not evaluated. */
 export function unevaluatedWarnings({ command: file, unevaluated = [] }: UserScript): readonly string[] {
-  const warnings = unevaluated.slice(0, MAX_REPORTED_LINES).map(({ line, text }) => {
+  const warnings = unevaluated.slice(0, MAX_REPORTED_LINES).map(({ line, text: written, continues }) => {
+    const text = continues ? shownContinuation(written) : shownCommand(written);
     const shown = text.length > MAX_REPORTED_COLUMNS ? `${text.slice(0, MAX_REPORTED_COLUMNS)}...` : text;
     return printableLine(`${file}: line ${line}: not evaluated, because it needs a shell: ${shown}`);
   });

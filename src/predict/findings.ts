@@ -19,7 +19,7 @@ import { VALUE_RULES } from './rules/values.js';
 import { ZOO_SECURITY_RULES } from './rules/zoo-security.js';
 import { ZOO_SYNTAX_RULES } from './rules/zoo-syntax.js';
 import { ZOOKEEPER_RULES } from './rules/zookeeper.js';
-import type { Subject } from './subject.js';
+import { shownWhere, type Subject } from './subject.js';
 
 export const RULES: readonly Rule[] = [
   // What is not read as it was meant comes first, because it can cause the other findings.
@@ -109,7 +109,7 @@ function textsOf(ref: ConditionRef, said: Said): Omit<Finding, 'id' | 'severity'
   const condition = { ...general, remedies: [...general.remedies, ...steps] };
   const remedy = (correction === undefined ? condition.remedies : [correction, ...steps]).join(' ');
   const why = [detail, condition.consequence].filter(Boolean).join(' ');
-  return { title, why, where, remedy, condition };
+  return { title, why, where: where.map(shownWhere), remedy, condition };
 }
 
 /** Rules that find what a lab refuses too, and explain it better. */

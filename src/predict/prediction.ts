@@ -10,7 +10,7 @@ import { additionsOf, APPLICATION_KEYS, unseenKeys, type Addition } from './apac
 import { keysInEffect } from './roles.js';
 import { outcomeOf, type Outcome, type Sample } from './sample.js';
 import type { Scale } from './scale.js';
-import { hadoopWhere, zooWhere, type Subject } from './subject.js';
+import { hadoopWhere, shownWhere, zooWhere, type Subject } from './subject.js';
 
 /** A key with what it says here. `unseen`: not in a simulated run. */
 export interface Governing extends Where {
@@ -113,7 +113,8 @@ function governingOf(
   key: string,
   unseen: boolean,
 ): Governing {
-  if (!Object.hasOwn(ZOO_DEFAULTS, key)) return { ...hadoopWhere(conf, key), unseen, source: conf.sourceOf(key) };
+  if (!Object.hasOwn(ZOO_DEFAULTS, key))
+    return { ...shownWhere(hadoopWhere(conf, key)), unseen, source: conf.sourceOf(key) };
   const host = ensemble.servers[0]?.host ?? draft.hosts[0]!.name;
   const file = zooFileFor(ensemble, host)!;
   const where = zooWhere(file, key, ZOO_DEFAULTS[key]);

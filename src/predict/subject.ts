@@ -45,6 +45,7 @@ import type { QuorumPeerConfig, QuorumServer } from '../config/quorum-peer-confi
 import type { Where } from './finding.js';
 import { releaseOf, type Release } from './release.js';
 import { attempt as attemptInto, resolveRoles, type Roles } from './roles.js';
+import { shownHadoopValue } from '../config/hadoop/shown.js';
 
 export interface Service {
   readonly id: string;
@@ -265,6 +266,12 @@ export function hadoopWhere(conf: LoadedConfiguration, key: string): Where {
     line: found === null ? undefined : Number(found[2]),
   };
 }
+
+/** For output. The rules judge the value itself. */
+export const shownWhere = (where: Where): Where => ({
+  ...where,
+  value: where.value && shownHadoopValue(where.key, where.value),
+});
 
 /** Of a line of zoo.cfg; `value` is what holds where it is not set. */
 export function zooWhere(file: ZooFile, key: string, value?: string): Where {

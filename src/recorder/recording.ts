@@ -56,6 +56,7 @@ export async function openRecording(
   const startTicks = processStartTicks(process.pid);
   let file: RunFile = {
     format: 1,
+    hidesSecrets: true,
     id,
     recordedAtMs,
     ...(options.lab === undefined ? {} : { lab: resolve(options.lab) }),

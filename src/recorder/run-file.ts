@@ -74,6 +74,8 @@ export interface RunFile {
   readonly result?: RunSummary;
   /** Why the recording is not whole. */
   readonly trouble?: string;
+  /** Absent if the recording may have commands and settings in full. */
+  readonly hidesSecrets?: true;
 }
 
 const NAME = 'run.json';

@@ -8,6 +8,7 @@ import type { Entry } from './entry.js';
 import { entriesDir } from './recording.js';
 import { bytesOf, isBeingWritten, removeDirectory, RUN_ID } from './retention.js';
 import { damaged, readRunFile, type RunFile } from './run-file.js';
+import { OlderSecrets } from './older-secrets.js';
 
 /** `unfinished`: its process ended before the run did. */
 type ReadableState = 'running' | 'finished' | 'unfinished';
@@ -51,7 +52,7 @@ export function listRuns(runsDir: string): readonly ListedRun[] {
       const file = readRunFile(dir);
       // One that begins at this very moment.
       if (file === undefined) continue;
-      found.push({ run: { ...listed, state: stateOf(file), file }, atMs: file.recordedAtMs });
+      found.push({ run: { ...listed, state: stateOf(file), file: shownFile(file) }, atMs: file.recordedAtMs });
     } catch (error) {
       const run: ListedRun = hasCode(error, 'NEWER_FORMAT')
         ? { ...listed, state: 'newer', refusal: error }
@@ -81,13 +82,15 @@ export function newestRunOf(runsDir: string, lab: string): { file: RunFile; stat
   for (const id of newest.reverse()) {
     try {
       const file = readRunFile(join(runsDir, id));
-      if (file?.lab === lab) return { file, state: stateOf(file) };
+      if (file?.lab === lab) return { file: shownFile(file), state: stateOf(file) };
     } catch {
       // `halab runs` tells of it.
     }
   }
   return undefined;
 }
+
+const shownFile = (file: RunFile): RunFile => (file.hidesSecrets ? file : new OlderSecrets(file).file());
 
 function stateOf(file: RunFile): ReadableState {
   if (file.result !== undefined) return 'finished';
@@ -157,10 +160,12 @@ async function* entriesOf(dir: string, file: RunFile, state: ReadableState): Asy
     if (hasCode(error, 'NOT_FOUND') && existsSync(dir)) throw damaged(path, 'its entries are missing', dir, error);
     return told(error);
   });
+  const older = file.hidesSecrets ? undefined : new OlderSecrets(readRunFile(dir) ?? file);
   let count = 0;
   try {
     for await (const [, value] of store.entries({})) {
-      yield entryOf(value);
+      const entry = entryOf(value);
+      yield older?.entry(entry) ?? entry;
       count++;
     }
   } catch (error) {

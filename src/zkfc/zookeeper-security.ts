@@ -3,6 +3,8 @@
  * `@/path`, the value then standing in that file. Mirrors org.apache.hadoop.util.ZKUtil.
  */
 import { LabError } from '../base/errors.js';
+import { REDACTED } from '../base/shown/forms.js';
+import { shownSetting } from '../base/shown/setting.js';
 import type { Host } from '../host/host.js';
 import { CREATOR_ALL_ACL, Perms } from '../wire/zookeeper/data/acl.js';
 import type { Acl } from '../wire/zookeeper/data/acl.js';
@@ -24,9 +26,13 @@ export function parseAcls(text: string): readonly Acl[] {
     const first = part.indexOf(':');
     const last = part.lastIndexOf(':');
     if (first < 0 || first === last) {
-      throw new LabError('BAD_CONFIG', `ha.zookeeper.acl: ACL '${part}' not of expected form scheme:id:perm`, {
-        remedy: 'for example world:anyone:rwcda, or digest:user:hash:rwcda',
-      });
+      throw new LabError(
+        'BAD_CONFIG',
+        `ha.zookeeper.acl: ACL '${shownSetting('ha.zookeeper.acl', part)}' not of expected form scheme:id:perm`,
+        {
+          remedy: 'for example world:anyone:rwcda, or digest:user:hash:rwcda',
+        },
+      );
     }
     let perms = 0;
     const letters = part.slice(last + 1);
@@ -35,7 +41,7 @@ export function parseAcls(text: string): readonly Acl[] {
       if (bit === undefined)
         throw new LabError(
           'BAD_CONFIG',
-          `ha.zookeeper.acl: Invalid permission '${letter}' in permission string '${letters}'`,
+          `ha.zookeeper.acl: Invalid permission '${letter}' in permission string '${letters.length > 5 ? REDACTED : letters}'`,
         );
       perms |= bit;
     }

@@ -29,7 +29,7 @@ test('sections, comments and quoted texts', () => {
 
 test.each([
   ['S {\n  x.Y required a="1"\n};', /f: line 3: ";" is missing/],
-  ['S {\n  x.Y required a "1";\n};', /f: line 2: "=" after a is missing/],
+  ['S {\n  x.Y required a "1";\n};', /f: line 2: "=" after an option is missing/],
   ['S { x.Y required; }', /f: line 1: ";" after "\}" is missing/],
 ])('%j is refused with its line', (text, message) => {
   expect(() => parseJaas(text, 'f')).toThrow(message);

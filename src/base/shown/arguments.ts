@@ -1,5 +1,6 @@
 /** Which arguments of a program are known to be harmless from their position. */
 import { wordsOf } from './forms.js';
+import { ZOOKEEPER_ENTRY } from './value.js';
 
 /** `command` is a command line of its own, as after `sh -c`. An `unknown` word is shown only if its form is harmless. */
 export type Position = 'program' | 'command' | 'name' | 'unknown';
@@ -7,8 +8,9 @@ export type Position = 'program' | 'command' | 'name' | 'unknown';
 /** Returns the position of each argument in turn. */
 export type ArgumentReader = (word: string) => Position;
 
-/** No option or operand of these is a credential. */
-const WITHOUT_CREDENTIALS = wordsOf(`. [ [[ cat cd chmod chown cp dirname exit false fuser hostname id jps kill killall
+/** No option or operand of these is a credential, apart from `key=value`, which has rules of its own. */
+const WITHOUT_CREDENTIALS = wordsOf(`. [ [[ cat cd chmod chown cp dirname exit false fuser hadoop-daemon.sh halab hdfs
+  hostname id jps kill killall start-dfs.sh stop-dfs.sh zkServer.sh
   ln ls mkdir mv nc pgrep ping pkill poweroff readlink reboot return rm rsync scp service set sftp shutdown sleep source
   ssh-copy-id ssh-keyscan supervisorctl systemctl test touch true ulimit umask uname unset which`);
 /** These run their operands. */
@@ -19,12 +21,13 @@ const SHELLS = wordsOf('bash dash ksh sh su zsh');
 const MANAGERS = wordsOf('aws az docker docker-compose gcloud helm kubectl nerdctl oc openstack podman virsh');
 const VERBS = wordsOf(`build cordon delete describe destroy down drain get inspect kill logs pause ps pull reboot reset
   restart rm rollout scale shutdown start stop unpause up`);
-const OTHER_PROGRAMS = wordsOf('curl hadoop hdfs ipmitool java python python3 ssh wget');
+const OTHER_PROGRAMS = wordsOf('curl hadoop ipmitool java python python3 ssh wget zkCli.sh');
+const ZOOKEEPER_VERBS = wordsOf('addauth create delete deleteall get getAcl ls set setAcl stat sync');
 
 /** Words that say what a command does. */
 export const KEYWORDS: ReadonlySet<string> = VERBS.union(
   wordsOf(`] ]] } apply chassis compose compute container cycle deployment dfs dfsadmin ec2 exec false fence GET haadmin
-  in instances lan lanplus login namenode node off on pod pods POST power PUT reboot-instances run server soft
+  in instances lan lanplus login namenode node off on pod pods POST power PUT reboot-instances run server shell soft ssh sshfence
   statefulset status stop-instances terminate-instances true vm zkfc`),
 );
 
@@ -63,10 +66,29 @@ type Reader = (word: string, previous: string) => Position;
 
 function readerOf(name: string): Reader {
   if (name === 'ssh') return ssh();
+  if (name === 'zkCli.sh') return zkCli;
+  if (name === 'hadoop') return hadoop();
   if (WRAPPERS.has(name)) return wrapper(name === 'timeout');
   if (MANAGERS.has(name)) return manager();
   if (SHELLS.has(name)) return (_word, previous) => (/^-[a-z]*c$/.test(previous) ? 'command' : 'unknown');
   return () => 'unknown';
+}
+
+/** A node's data and the argument of `addauth` are not among the names. */
+function zkCli(word: string, previous: string): Position {
+  const isPath = word.startsWith('/') && (ZOOKEEPER_VERBS.has(previous) || isOption(previous));
+  const isName =
+    isPath || ZOOKEEPER_VERBS.has(word) || ZOOKEEPER_ENTRY.test(word) || [word, previous].includes('-server');
+  return isName ? 'name' : 'unknown';
+}
+
+/** Other commands than `fs`, such as `credential`, take passwords. */
+function hadoop(): Reader {
+  let isFileShell = false;
+  return (word) => {
+    isFileShell ||= word === 'fs';
+    return isFileShell ? 'name' : 'unknown';
+  };
 }
 
 function ssh(): Reader {

@@ -5,6 +5,7 @@
 import { splitLine } from '../split-line.js';
 import { argumentsOf, KEYWORDS, takesName, type ArgumentReader, type Position } from './arguments.js';
 import { isHarmlessForm, REDACTED, shownUrl } from './forms.js';
+import { shownValue } from './value.js';
 
 const WORD = String.raw`(?:${REDACTED}|'[^']*'?|"(?:\\.|[^"\\])*"?|\\[^\n]|\$\{[^}]*\}?|\$(?!\()|[^\s;&|()<>\x60'"\\$])+`;
 const REDIRECTION = String.raw`\d?[<>]&[\d-]|<<<|\d?>>?|(?!${REDACTED})<`;
@@ -25,7 +26,18 @@ const MAX_NESTING = 8;
 /** `line` with each argument that could be a secret replaced. Applying it again changes nothing. */
 export const shownCommand = (line: string): string => scan(line, []);
 
-/** The texts that `shownCommand` replaces, without their quotes. */
+/** `shownCommand` for the rest of a command, whose first word is not a program. */
+export const shownContinuation = (line: string): string => shownCommand(`: ${line}`).slice(2);
+
+/** `shownCommand` for a program and its arguments. The result has as many words. */
+export function shownArguments(words: readonly string[]): readonly string[] {
+  // A drill's variables are not literal text.
+  const quoted = words.map((word) => (/^[\w${}:/.-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`));
+  const shown = splitLine(shownCommand(quoted.join(' ')));
+  return words.map((_word, index) => shown[index] ?? REDACTED);
+}
+
+/** The texts that `shownCommand` replaces, without their quotes, and without those that the command is meant to print. */
 export function hiddenIn(line: string): readonly string[] {
   const hidden: string[] = [];
   scan(line, hidden);
@@ -42,7 +54,8 @@ const UNKNOWN: Statement = { program: '', read: () => 'unknown' };
 function scan(line: string, hidden: string[], depth = 0): string {
   // Hadoop splits a fence command at commas, so they stay.
   const hide = (text: string): string => {
-    if (text !== REDACTED) hidden.push(text, ...text.split(/[\s,:=&]+/));
+    if (text !== REDACTED && !/(^|\/)(echo|printf)$/.test(statement?.program ?? ''))
+      hidden.push(text, ...text.split(/[\s,:=&]+/));
     return text.replace(/[^,]+/g, REDACTED);
   };
   const outer: (Statement | undefined)[] = [];
@@ -107,6 +120,7 @@ function shownArgument(
   if (position === 'name' && NAME.test(text)) return written;
   const [, name, value = ''] = ASSIGNED.exec(text) ?? [];
   if (name !== undefined) {
+    if (name.includes('.') && shownValue(name.replace(/^-D|=$/g, ''), value) === value) return written;
     const isName = position === 'name' ? program.endsWith('ssh') : takesName(program, name.slice(0, -1));
     return isHarmless(value) || (isName && /^[\w.:/-]+$/.test(value)) ? written : name + hide(value);
   }

@@ -1,7 +1,6 @@
 /** What may be shown of fencing methods. The result has the same methods, commas and trivial commands as the original. */
 import { modelCommand } from '../trivial-command.js';
-import { shownCommand } from './command.js';
-import { REDACTED } from './forms.js';
+import { shownCommand, shownContinuation } from './command.js';
 
 /** The argument of `shell(...)`. */
 export const shownFenceCommand = (command: string): string =>
@@ -13,7 +12,7 @@ export const shownFenceCommand = (command: string): string =>
 export function shownFenceArgument(name: string, argument: string): string {
   if (/^shell$|ShellCommandFencer$/i.test(name)) return shownFenceCommand(argument);
   const isKnown = /^(sshfence|powershell)$|(SshFenceByTcpPort|PowerShellFencer)$/.test(name);
-  return isKnown && /^[\w.-]*(:\d{1,5})?$/.test(argument) ? argument : REDACTED;
+  return isKnown && /^[\w.@-]*(:\d{0,5})?$/.test(argument) ? argument : shownContinuation(argument);
 }
 
 /** One line of dfs.ha.fencing.methods without its comment. It may be malformed. */
@@ -21,7 +20,7 @@ export function shownFencingMethod(line: string): string {
   const [, start, name = '', argument = '', end] = /^(\s*([\w.$]+)\s*\()(.*?)(\)?\s*)$/s.exec(line) ?? [];
   if (start !== undefined) return `${start}${argument && shownFenceArgument(name, argument)}${end}`;
   // Any other line with arguments may continue a command, so its first word is not known to be a program.
-  return /^[\s,]*([A-Za-z.$]+[\s,]*)?$/.test(line) ? line : shownCommand(`: ${line}`).slice(2);
+  return /^[\s,]*([A-Za-z.$]+[\s,]*)?$/.test(line) ? line : shownContinuation(line);
 }
 
 export const shownFencingMethods = (value: string): string =>

@@ -22,12 +22,13 @@ export const isHarmlessForm = (text: string): boolean =>
 
 const URL_PARTS = /^([a-z][a-z\d+]*:\/\/)(.*@)?((?:[\w.${}-]+|\[[\da-f:]+\])(?::\d+)?)([/?#].*)?$/s;
 
-/** A URL's scheme, host and port. Its path can be a token, as a webhook's is. Undefined for any other text. */
+/** A URL's scheme, host and port. A path outside HDFS can be a token, as a webhook's is. Undefined for any other text. */
 export function shownUrl(text: string, hide: (part: string) => string = () => REDACTED): string | undefined {
   const [, scheme, login, host, rest = ''] = URL_PARTS.exec(text) ?? [];
   // With an @ in the path or query, the end of the login is uncertain.
   if (scheme === undefined || /[/?#]/.test(login ?? '')) return undefined;
-  const path = rest.length > 1 ? `${rest[0]}${hide(rest.slice(1))}` : rest;
+  const isFile = /^(hdfs|viewfs|s?webhdfs|qjournal):/.test(scheme) && !/[?#]/.test(rest);
+  const path = rest.length > 1 && !isFile ? `${rest[0]}${hide(rest.slice(1))}` : rest;
   return `${scheme}${login === undefined ? '' : `${hide(login.slice(0, -1))}@`}${host}${path}`;
 }
 

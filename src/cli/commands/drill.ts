@@ -40,6 +40,7 @@ import { confirmDataLoss } from '../confirm-data-loss.js';
 import { interruptible } from '../interrupt.js';
 import { selectedLab } from '../selected-lab.js';
 import { printPage, textStyle } from '../text-output.js';
+import { shownHadoopValue } from '../../config/hadoop/shown.js';
 
 interface Json {
   readonly json?: boolean;
@@ -68,7 +69,9 @@ export async function showDrill(nameOrFile: string, { json }: Json): Promise<voi
       drill.lesson,
       '',
       `cluster   ${topologyText(drill)}, profile ${drill.profile}`,
-      ...[...drill.overrides.hadoop, ...drill.overrides.zoo].map(([key, value]) => `          ${key} = ${value}`),
+      ...[...drill.overrides.hadoop, ...drill.overrides.zoo].map(
+        ([key, value]) => `          ${key} = ${shownHadoopValue(key, value)}`,
+      ),
       ...steps.map((text, index) => `${index === 0 ? 'steps     ' : '          '}${index + 1}. ${text}`),
       ...expectations.map((text, index) => `${index === 0 ? 'expected  ' : '          '}${text}`),
       '',

@@ -2,6 +2,7 @@
 import { durationText } from '../../base/duration.js';
 import { narrowed } from '../../base/event-json.js';
 import { LabError } from '../../base/errors.js';
+import { REDACTED } from '../../base/shown/forms.js';
 import { labCommand } from '../../cluster/state/lab-command.js';
 import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
 import { readRecorded, reportedRun, type Recorded } from '../../report/recorded.js';
@@ -50,6 +51,8 @@ export async function show(names: readonly string[], options: ShowOptions): Prom
         remedy: 'Use --drill with a finished run of a drill whose `storm` step drew faults.',
       });
     await writeOutput(options.drill, result.replay);
+    if (result.replay.includes(REDACTED))
+      notice(`${options.drill}: replace each ${REDACTED} with the value from the original drill before you run it`);
   }
   if (options.junit !== undefined) await writeOutput(options.junit, junitXml(all.map(reportedRun)));
   if (options.markdown !== undefined) await writeOutput(options.markdown, markdown(result, notes, state));

@@ -4,11 +4,12 @@
  * address with others.
  */
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { hostPortText } from '../../base/host-port.js';
 import { xmlText } from '../../base/xml-text.js';
 import { zooFileFor } from '../../config/ensemble.js';
+import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import { suffixed } from '../../config/hadoop/nameservice.js';
 import { storageKeyOf } from '../../config/hadoop/storage-keys.js';
 import type { ZooFile } from '../../config/zoo.js';
@@ -22,6 +23,8 @@ import { isPresent } from '../state/is-present.js';
 import { labCommand } from '../state/lab-command.js';
 import { hostHome, hostPath, kerberosFiles } from '../state/state-dir.js';
 import { isIP } from 'node:net';
+import { shownHadoopValue } from '../../config/hadoop/shown.js';
+import { writeCopy } from './copy-mode.js';
 
 /** Replaces `name:port` and bare names in host positions by what the lab gave them. */
 export function addressing(lab: Lab, keepsNames = false): (text: string) => string {
@@ -216,7 +219,7 @@ export function renderClient(lab: Lab, described: Described, directory: string):
   const first = lab.plan.hosts.find((host) => host.roles.some((role) => role.kind === 'zookeeper'));
   const zoo = first === undefined ? undefined : zooFileFor(described.ensemble, first.name);
   const plain = [
-    ...withLabStorage(lab, clientSettings(lab, described)),
+    ...withLabStorage(lab, withSecretsAsWritten(described.cluster.conf, clientSettings(lab, described))),
     ...sharedClientPorts(lab),
     ...mountTable(described),
   ];
@@ -240,12 +243,45 @@ export function renderClient(lab: Lab, described: Described, directory: string):
     throw new LabError('BAD_PATH', `${users} already exists and was not written by \`halab conf\``, {
       remedy: 'Specify another directory. Existing files are never overwritten.',
     });
-  files.forEach(([, text], index) => writeFileSync(paths[index]!, marked(text)));
+  for (const [name, text] of files)
+    writeCopy(join(directory, name), marked(text), originalsOf(name, described.cluster.conf, zoo));
   for (const [path, content] of copies) {
     rmSync(path, { force: true });
     writeFileSync(path, content, { mode: 0o600 });
   }
   return [...paths, ...copies.map(([path]) => path)];
+}
+
+/** A variable such as `${env.PASSWORD}` is left for the program that reads the file. */
+function withSecretsAsWritten(conf: LoadedConfiguration, settings: ReadonlyMap<string, string>): Map<string, string> {
+  return new Map(
+    [...settings].map(([key, value]) => {
+      const written = conf.untrimmed(key)?.trim() ?? '';
+      const isKept =
+        written.includes('${') &&
+        !ADDRESS_KEY.test(key) &&
+        (written.includes('${env.') || shownHadoopValue(key, value) !== value);
+      return [key, isKept ? written : value];
+    }),
+  );
+}
+
+/** The files whose text is in the written file `name`. A secret from elsewhere, such as `--set`, names no file. */
+function originalsOf(name: string, conf: LoadedConfiguration, zoo: ZooFile | undefined): readonly string[] {
+  if (name === 'zoo.cfg')
+    return [...(zoo?.properties.values() ?? [])].flatMap(({ key, value, file }) =>
+      isPresent(file) || shownHadoopValue(key, value) !== value ? file : [],
+    );
+  if (!name.endsWith('-site.xml')) return [];
+  const originals = [...conf.settings()].flatMap(([key, value]) => {
+    if (CORE_KEY.test(key) !== (name === 'core-site.xml')) return [];
+    const file = /^(.*): line \d+$/s.exec(conf.sourceOf(key))?.[1] ?? '';
+    const isSecret = shownHadoopValue(key, value) !== value;
+    // An image's variables may have been substituted from the environment.
+    if (isSecret && conf.sites.isFromImage) return '';
+    return isPresent(file) || isSecret ? file : [];
+  });
+  return [...new Set([...originals, ...conf.files.filter((file) => basename(file) === name)])];
 }
 
 const KRB5_CONF = 'krb5.conf';

@@ -6,9 +6,6 @@ import { writeLabEvent } from './write-event.js';
 
 const MAX_LENGTH = 400;
 
-/** Import `shownCommand` itself in new code. */
-export { shownCommand as withoutSecrets } from '../../base/shown/command.js';
-
 export function recordOutside(dir: string, line: string, outcome: OutsideOutcome): void {
   const text = printableLine(shownOutside(line, outcome));
   const command = text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}...` : text;

@@ -1,7 +1,7 @@
 /** A lab's stored decision about the user's scripts, and the policies that its processes derive from it. */
 import { isatty } from 'node:tty';
 import { printableLine } from '../../base/printable.js';
-import { shownCommand } from '../../base/shown/command.js';
+import { shownCommand, shownContinuation } from '../../base/shown/command.js';
 import type { ScriptMode, ScriptPolicy, UserScript } from '../../base/user-script.js';
 import { recordOutside } from './outside-record.js';
 import { readStateFile, writeStateFile } from './state-file.js';
@@ -37,8 +37,8 @@ const KIND_NAMES: Readonly<Record<UserScript['kind'], string>> = {
 };
 
 /** One line that names the script and where it comes from. */
-export function scriptText({ kind, command, source }: UserScript): string {
-  const shown = kind === 'fence' || kind === 'ssh' ? shownCommand(command) : command;
+export function scriptText({ kind, command, source, continues }: UserScript): string {
+  const shown = kind === 'fence' || kind === 'ssh' ? (continues ? shownContinuation : shownCommand)(command) : command;
   return printableLine(`${KIND_NAMES[kind]} ${shown}${source === undefined ? '' : ` (${source})`}`);
 }
 

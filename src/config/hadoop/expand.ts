@@ -34,7 +34,7 @@ export function expand(text: string, lookup: (key: string) => string | undefined
     if (substituted > LIMITS.substitutedBytes.max) throw limitError('substitutedBytes', match[0]);
     current = current.slice(0, match.index) + value + current.slice(match.index + match[0].length);
   }
-  throw new LabError('BAD_CONFIG', `more than ${MAX_SUBSTITUTIONS} variables to expand in: ${text}`, {
+  throw new LabError('BAD_CONFIG', `more than ${MAX_SUBSTITUTIONS} variables to expand`, {
     remedy: 'remove the variables that refer to each other',
   });
 }

@@ -24,6 +24,7 @@ import {
 import { nameNodesApart, type Apart } from './one-host.js';
 import { ownDataNodeNames, ownNameNodeAddresses } from './per-host.js';
 import { storageKeyOf } from './storage-keys.js';
+import { shownHadoopValue } from './shown.js';
 
 /** The source of such a value. */
 export const THE_LAB = 'the lab';
@@ -114,7 +115,9 @@ function withoutWhatNoLabHas(conf: LoadedConfiguration, isKerberized: boolean): 
     settings.set(key, instead);
     if (isKerberized && comesWithKerberos) continue;
     const unless = comesWithKerberos ? ' without --kerberos' : '';
-    warnings.push(`${conf.sourceOf(key)}: ${key}: ${value}: ${note}; the lab ignores this setting${unless}`);
+    warnings.push(
+      `${conf.sourceOf(key)}: ${key}: ${shownHadoopValue(key, value)}: ${note}; the lab ignores this setting${unless}`,
+    );
   }
   const kerberos = settings.has('hadoop.security.authentication');
   if (kerberos && !isKerberized && conf.getBoolean(AUTHORIZATION)) {
@@ -131,7 +134,7 @@ function withoutWhatNoLabHas(conf: LoadedConfiguration, isKerberized: boolean): 
     settings.set(key, 'world:anyone:rwcda');
     if (isKerberized) continue;
     warnings.push(
-      `${conf.sourceOf(key)}: ${key}: ${value}: no user has such a name without Kerberos; all users are allowed`,
+      `${conf.sourceOf(key)}: ${key}: ${shownHadoopValue(key, value)}: no user has such a name without Kerberos; all users are allowed`,
     );
   }
   return conf.amended(settings, THE_LAB, warnings, {

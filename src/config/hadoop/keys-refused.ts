@@ -4,6 +4,7 @@
  */
 import { LabError } from '../../base/errors.js';
 import type { Configuration } from './contract.js';
+import { shownHadoopValue } from './shown.js';
 
 export interface RefusedKey {
   readonly key: string;
@@ -75,6 +76,9 @@ export function refuseUnsupported(conf: Configuration): void {
   for (const { key, note, remedy, asks } of REFUSED_KEYS) {
     const value = conf.get(key);
     if (value !== undefined && asks(value))
-      throw new LabError('UNSUPPORTED', `${conf.sourceOf(key)}: ${key}: ${value}: ${note}`, { remedy, data: { key } });
+      throw new LabError('UNSUPPORTED', `${conf.sourceOf(key)}: ${key}: ${shownHadoopValue(key, value)}: ${note}`, {
+        remedy,
+        data: { key },
+      });
   }
 }

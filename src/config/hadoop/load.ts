@@ -18,6 +18,7 @@ import type { ImageEnv } from './image-env.js';
 import { RANGES } from './ranges.js';
 import { parseBoolean, parseDecimal, parseInteger, parseList, parseSize, parseTimeMs, timeKindOf } from './values.js';
 import { readPropertyFile, type Property } from './xml.js';
+import { shownHadoopValue } from './shown.js';
 
 /** One key as somebody set it. Defaults have none. */
 interface Setting {
@@ -141,7 +142,7 @@ export function configurationIn(
       if (dropped !== undefined)
         warnings.push(
           `${source}: ${writtenAs} has more than one <value>: Hadoop keeps the last and drops ` +
-            dropped.map((text) => `"${text.trim()}"`).join(', '),
+            dropped.map((text) => `"${shownHadoopValue(name, text.trim())}"`).join(', '),
         );
       if (value !== undefined) {
         const owner = finals.get(name);

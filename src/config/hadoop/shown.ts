@@ -1,10 +1,15 @@
 /**
  * A configuration as a daemon shows it to anybody at /conf: each value as it is written and as it is read, where it
- * comes from, and no secrets. Mirrors org.apache.hadoop.conf.ConfigRedactor and what Configuration keeps of a property;
- * Hadoop's own /conf hides secrets in JSON alone.
+ * comes from, and no secrets. Mirrors what org.apache.hadoop.conf.Configuration keeps of a property. Hadoop hides only
+ * the keys that it lists, and only in JSON.
  */
 import { basename } from 'node:path';
+import { REDACTED } from '../../base/shown/forms.js';
+import { shownSetting } from '../../base/shown/setting.js';
 import type { Configuration } from './contract.js';
+import { CODE_DEFAULTS } from './defaults.js';
+import { currentName } from './deprecated.js';
+import { CORE_DEFAULTS } from './gen/core-default.js';
 import { HDFS_DEFAULTS } from './gen/hdfs-default.js';
 
 export interface ShownProperty {
@@ -27,17 +32,34 @@ export function webSettings<Site>(conf: Configuration, site: Site) {
   });
 }
 
-const REDACTED = '<redacted>';
+/** What may be shown of a value. Hadoop's default of the key helps to decide. */
+export function shownHadoopValue(key: string, value: string): string {
+  const name = currentName(key);
+  const parts = name.split('.');
+  // A key of HA can end with a nameservice and a NameNode id.
+  const suffixes = /^(ha|dfs\.(ha|namenode|journalnode))\./.test(name) ? [0, 1, 2] : [0];
+  const standards = suffixes.map((count) => defaultOf(parts.slice(0, parts.length - count).join('.')));
+  return shownSetting(
+    name,
+    value,
+    standards.find((standard) => standard !== undefined),
+  );
+}
+
+const defaultOf = (name: string): string | undefined =>
+  [HDFS_DEFAULTS, CORE_DEFAULTS, CODE_DEFAULTS].find((table) => Object.hasOwn(table, name))?.[name];
 
 export function shownProperties(conf: Configuration): readonly ShownProperty[] {
-  const secrets = conf.getList('hadoop.security.sensitive-config-keys').map(patternOf);
+  const marked = conf.getList('hadoop.security.sensitive-config-keys').map(patternOf);
   const values = conf.entries();
   return [...conf.rawEntries()].map(([name, written]) => {
-    const isSecret = secrets.some((pattern) => pattern.test(name));
+    // As in Hadoop, the user can hide further keys.
+    const isMarked = marked.some((pattern) => pattern.test(name));
+    const shown = (text: string): string => (isMarked ? REDACTED : shownHadoopValue(name, text));
     return {
       name,
-      written: isSecret ? REDACTED : written,
-      value: isSecret ? REDACTED : (values.get(name) ?? written),
+      written: shown(written),
+      value: shown(values.get(name) ?? written),
       final: conf.isFinal(name),
       source: sourceOf(name, conf.sourceOf(name)),
     };

@@ -2,6 +2,8 @@
  * What the parser here lets pass, and Hadoop's does not: a file with one of these ends each of its daemons. The text is
  * one that XMLValidator has found well-formed so far. Mirrors what Woodstox refuses for Configuration.
  */
+import { REDACTED } from '../../base/shown/forms.js';
+
 const TOKENS = new RegExp(
   [
     '<!--(?<comment>[^]*?)-->',
@@ -34,7 +36,9 @@ export function xmlFault(text: string): { readonly at: number; readonly what: st
       ...[...attributes.matchAll(ENTITY)].map(([, name]) => name!),
     ];
     const unknown = named.find((name) => !entities.has(name));
-    if (unknown !== undefined) return { at, what: `the entity &${unknown}; is not declared` };
+    // Any other name may be the rest of a password with an ampersand.
+    const shown = /^(nbsp|[lr][sd]quo|[mn]dash|copy|hellip)$/.test(unknown ?? '') ? unknown : REDACTED;
+    if (unknown !== undefined) return { at, what: `the entity &${shown}; is not declared` };
     const prefix = element?.includes(':') === true ? element.split(':')[0]! : undefined;
     if (prefix !== undefined && !prefixes.has(prefix))
       return { at, what: `the prefix of <${element}> is not declared (xmlns:${prefix})` };

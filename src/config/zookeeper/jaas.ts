@@ -42,7 +42,8 @@ export function parseJaas(text: string, file: string): ReadonlyMap<string, reado
       const options = new Map<string, string>();
       while (peek() !== ';' && peek() !== '}') {
         const key = next('an option');
-        next(`"=" after ${key}`, '=');
+        // Without "=", the word may be the rest of a password.
+        next('"=" after an option', '=');
         options.set(key, next(`the value of ${key}`));
       }
       next('";"', ';');

@@ -4,11 +4,13 @@
  * PrometheusMetricsProvider read their settings.
  */
 import type { Endpoint } from '../../base/endpoint.js';
+import { shownSetting } from '../../base/shown/setting.js';
 import type { TlsConfig } from '../quorum-peer-config.js';
 import type { Settings } from './settings.js';
 import { serverTlsOf } from './tls.js';
 import { boolean, portNumber } from './values.js';
 import type { ZooFile } from './zoo-file.js';
+import { propertyLine } from '../properties.js';
 
 export interface AdminServerConfig {
   readonly endpoint: Endpoint;
@@ -36,11 +38,15 @@ export function adminServerOf(zoo: ZooFile, settings: Settings, distributed: boo
     },
     commandUrl: settings.get('zookeeper.admin.commandURL') ?? '/commands',
     idleTimeoutMs: settings.integer('zookeeper.admin.idleTimeout', 30_000),
-    initialConfiguration: distributed ? undefined : zoo.text,
-    systemProperties: settings.all(),
+    initialConfiguration: distributed ? undefined : shownText(zoo),
+    systemProperties: new Map([...settings.all()].map(([key, value]) => [key, shownSetting(key, value)])),
     tls: adminTlsOf(settings),
   };
 }
+
+/** Without comments, which can have an old password. */
+const shownText = ({ properties }: ZooFile): string =>
+  [...properties].map(([key, { value }]) => `${propertyLine(key, shownSetting(key, value))}\n`).join('');
 
 /** With the keys of the ports between servers, as there; nobody has to show a certificate. */
 function adminTlsOf(settings: Settings): AdminServerConfig['tls'] {

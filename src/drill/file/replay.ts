@@ -5,6 +5,7 @@ import { LabError } from '../../base/errors.js';
 import { readYaml } from '../../config/yaml.js';
 import type { Drill } from './drill.js';
 import { writePlannedFault, type PlannedFault, type StormAction } from './storm.js';
+import { hideSecrets } from './shown-drill.js';
 
 /** Whether a seed decides some of the drill's faults. */
 export const drawsFaults = ({ steps }: Drill): boolean =>
@@ -45,6 +46,7 @@ export function replayOf(
   const topology = document.get('topology');
   if (typeof topology === 'string' && !['book', 'fast'].includes(topology) && !isAbsolute(topology))
     document.set('topology', join(dirname(drill.file), topology));
+  hideSecrets(document);
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 

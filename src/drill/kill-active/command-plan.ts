@@ -4,6 +4,7 @@ import { OUTSIDE } from '../../base/client-commands.js';
 import { mappedRoles, type ClusterMap } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import { printableLine } from '../../base/printable.js';
+import { shownFenceCommand } from '../../base/shown/fencing.js';
 import type { Drill } from '../file/drill.js';
 import { callStep, type RunAction, type Step } from '../file/steps.js';
 import { Names } from '../runner/names.js';
@@ -82,7 +83,7 @@ export function commandDrill(ordinary: Drill, run: RunAction, restore: () => Pro
     if (step.action.does === 'kill') return { ...step, action: run, as: undefined };
     return step.action.does === 'start' ? callStep({ does: 'call', text: 'restore the lab', perform: restore }) : step;
   };
-  const line = [...printableLine(run.argv.join(' '))];
+  const line = [...printableLine(shownFenceCommand(run.argv.join(' ')))];
   const title = `${line.slice(0, TITLE_LENGTH).join('')}${line.length > TITLE_LENGTH ? '...' : ''}, under load`;
   // The time for a takeover counts from the end of the command, so the supervisor judges it.
   const expectations = ordinary.expectations.filter(({ claim }) => claim.claims !== 'event');

@@ -7,6 +7,7 @@ import type { LabError } from '../../base/errors.js';
 import type { StampedEvent } from '../../base/events.js';
 import { describeFault } from '../../base/fault-text.js';
 import type { FaultInForce } from '../../base/fault.js';
+import { shownFenceCommand } from '../../base/shown/fencing.js';
 import { rolesOf, type ClusterState } from '../../observe/cluster-state.js';
 import { isDown } from '../../observe/lab-facts.js';
 import type { Entry } from '../../recorder/entry.js';
@@ -229,12 +230,12 @@ export class CommandSupervisor implements KillSupervisor {
     const evidence = this.#evidence(startedAtMs);
     const downBefore = rolesOf(this.before).flatMap((role) => (isDown(role) ? role.id : []));
     return {
-      line: this.#command.line,
+      line: shownFenceCommand(this.#command.line),
       host: this.#command.on,
       exitCode: timedOut ? null : exitCode,
       timedOut,
       durationMs: Math.round(Math.min(exited, ended) - began),
-      output: `${stdout}\n${stderr}`.trim().slice(-KEPT_OUTPUT),
+      output: this.#exit?.shown(`${stdout}\n${stderr}`.trim()).slice(-KEPT_OUTPUT) ?? '',
       before: evidence.before,
       effects: this.#effects(startedAtMs),
       faults: this.#faults.map(({ fault }) => describeFault(fault)),

@@ -1,12 +1,19 @@
 /** Runs the command of a `run` step, within its timeout. */
 import type { Arena, CommandResult } from '../../arena/arena.js';
 import { OUTSIDE } from '../../base/client-commands.js';
+import { shellWord } from '../../base/shell-word.js';
+import { hiddenIn, shownArguments } from '../../base/shown/command.js';
+import { shownFenceCommand } from '../../base/shown/fencing.js';
+import { withoutValues } from '../../base/shown/forms.js';
+import { shownSetting } from '../../base/shown/setting.js';
 import type { RunAction } from '../file/steps.js';
 import type { Names } from './names.js';
 
 export interface EndedCommand extends CommandResult {
-  /** The command with its variables substituted. */
+  /** What may be shown of the command, with its variables substituted. */
   readonly text: string;
+  /** Removes the command's hidden arguments and variables from its output. */
+  readonly shown: (output: string) => string;
   readonly timedOut: boolean;
 }
 
@@ -20,11 +27,18 @@ export async function runCommand(
   kill: AbortController,
 ): Promise<EndedCommand> {
   const words = shell ? argv : names.words(argv);
-  const text = words.join(' ');
+  const line = words.join(' ');
+  const text = shell ? shownFenceCommand(line) : shownArguments(words).join(' ');
   const isOutside = host === OUTSIDE && !arena.map.hosts.some(({ name }) => name === host);
   let on = isOutside ? undefined : arena.map.hosts[0]?.name;
   if (host !== undefined && !isOutside) on = (await names.hosts([host]))[0] ?? host;
   const variables = env?.map(([name, value]) => [name, names.words([value]).join('')] as const);
+  const hidden = [
+    ...(text === line ? [] : hiddenIn(shell ? line : words.map(shellWord).join(' '))),
+    ...(variables ?? []).flatMap(([name, value]) =>
+      name.startsWith('HALAB_') || shownSetting(name, value) === value ? [] : value,
+    ),
+  ];
   let timedOut = false;
   const expire = (): void => {
     timedOut = true;
@@ -32,14 +46,14 @@ export async function runCommand(
   };
   const timer = timeoutMs === undefined ? undefined : arena.clock.after(Math.min(timeoutMs, LONGEST_TIMER_MS), expire);
   try {
-    const result = await arena.command(shell ? ['bash', '-c', '--', text] : words, {
+    const result = await arena.command(shell ? ['bash', '-c', '--', line] : words, {
       ...(on !== undefined && { host: on }),
       ...(stdin !== undefined && { stdin }),
       ...(shell && { isOutside }),
       ...(variables && { env: Object.fromEntries(variables) }),
       ...(timer && { signal: kill.signal }),
     });
-    return { ...result, text, timedOut };
+    return { ...result, text, timedOut, shown: (output) => withoutValues(output, hidden) };
   } finally {
     timer?.cancel();
   }

@@ -327,7 +327,7 @@ export class Steps {
     if (this.#options.commandSignal.aborted) kill.abort();
     const result = await runCommand(action, this.#options, kill);
     this.#options.onCommandEnded(result);
-    this.#options.story.printed(step, `${result.stdout}\n${result.stderr}`.trim());
+    this.#options.story.printed(step, result.shown(`${result.stdout}\n${result.stderr}`.trim()));
     const wrong: string[] = [];
     if (result.timedOut) wrong.push(`did not exit within ${durationText(timeoutMs)}`);
     else if (!exit.includes(result.exitCode))
@@ -335,7 +335,7 @@ export class Steps {
     if (stdout?.matches(result.stdout) === false) wrong.push(`did not print "${stdout.written}"`);
     if (stderr?.matches(result.stderr) === false) wrong.push(`did not print "${stderr.written}" to stderr`);
     if (wrong.length === 0) return;
-    const said = [result.stdout, result.stderr].map((text) => text.trim()).filter((text) => text !== '');
+    const said = [result.stdout, result.stderr].map((text) => result.shown(text.trim())).filter((text) => text !== '');
     throw new LabError(
       'UNEXPECTED_RESULT',
       `${result.text} ${wrong.join(' and ')}: ${said.join(' / ').slice(0, 500)}`,

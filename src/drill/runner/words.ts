@@ -4,6 +4,8 @@ import type { ClusterMap } from '../../base/cluster-map.js';
 import type { Fault } from '../../base/fault.js';
 import { describeFault } from '../../base/fault-text.js';
 import { printableLine } from '../../base/printable.js';
+import { shownArguments } from '../../base/shown/command.js';
+import { shownFenceCommand } from '../../base/shown/fencing.js';
 import type { EventClaim, LogClaim, StateClaim, WantedState } from '../file/claims.js';
 import type { Claim, Expectation, Range, Timing } from '../file/expect.js';
 import type { RunMeta } from '../../recorder/run-file.js';
@@ -28,7 +30,9 @@ function commandText({ argv, host, shell }: RunAction, expand: Expand): string {
     const role = first(`$${name}`);
     return role.startsWith('$') ? written : role;
   };
-  const words = shell ? argv.map(printableLine) : argv.map((word) => first(word).replace(/\$\{([^}]*)\}/g, embedded));
+  const words = shell
+    ? argv.map((line) => printableLine(shownFenceCommand(line)))
+    : shownArguments(argv).map((word) => first(word).replace(/\$\{([^}]*)\}/g, embedded));
   return `run ${words.join(' ')}${host === undefined ? '' : ` on ${first(host)}`}`;
 }
 

@@ -1,4 +1,5 @@
 /** Assembles the lines of one source into records, and keeps the relevant ones. */
+import { LogFilter } from '../../base/shown/log.js';
 import { isDetail, splitTrailer } from '../../logs/layouts.js';
 import { isComplaint, STRAY_ERROR } from './complaints.js';
 import type { Log, LogRecord } from './record.js';
@@ -30,6 +31,7 @@ export class LogBuilder {
   readonly #keepsAll: boolean;
   readonly #loggers = new Map<string, number>();
   readonly #list: RecordList;
+  readonly #filter = new LogFilter();
   #open: OpenRecord | undefined;
   #afterBlank = false;
   #first: LogRecord | undefined;
@@ -119,7 +121,7 @@ export class LogBuilder {
       logger: logger?.slice(logger.lastIndexOf('.') + 1),
       thread: header?.thread,
       myid: header?.myid,
-      message: message.trimEnd(),
+      message: this.#filter.shown(message.trimEnd()),
       omitted,
     };
   }

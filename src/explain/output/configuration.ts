@@ -5,7 +5,7 @@ import { keySet } from '../../config/hadoop/nameservice.js';
 import type { FailureName } from '../../predict/failure-name.js';
 import type { Report } from '../../predict/prediction.js';
 import { keysInEffect } from '../../predict/roles.js';
-import { hadoopWhere, zooWhere, type Subject } from '../../predict/subject.js';
+import { hadoopWhere, shownWhere, zooWhere, type Subject } from '../../predict/subject.js';
 import { CONNECT_TIMEOUT, HEALTH_TIMEOUT, JOURNAL_TIMEOUT, SESSION_TIMEOUT } from '../../base/timer-keys.js';
 import type { Incident } from '../incident.js';
 import type { ExplainedIncident, Setting } from './explanation.js';
@@ -22,7 +22,6 @@ const FAILOVER_TIMERS = [
   CONNECT_TIMEOUT,
   JOURNAL_TIMEOUT,
 ];
-const SECRET_KEY = /\.auth$|\.acl$|password|secret/;
 
 export async function withConfiguration(
   incidents: readonly ExplainedIncident[],
@@ -61,10 +60,10 @@ function settingOf(
     : (keysInEffect(roles, key, nameservice)[0] ?? key);
   const where = isHadoop ? hadoopWhere(conf, effective) : zoo[0] && zooWhere(zoo[0].file, key);
   if (where === undefined) return undefined;
-  const { value = null, file = null, line = null } = where;
+  const { value = null, file = null, line = null } = shownWhere(where);
   return {
     key,
-    value: line !== null && SECRET_KEY.test(key) ? '(hidden)' : value,
+    value,
     valueMs: isTimer && isHadoop ? timeOf(conf, effective) : null,
     file: line === null ? null : file,
     line,

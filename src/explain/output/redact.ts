@@ -1,6 +1,6 @@
 /** `--redact`. It rewrites the explanation once, before any output is made from it, so that all outputs agree. */
 import { basename } from 'node:path';
-import { mapStrings } from '../map-strings.js';
+import { mapStrings } from '../../base/map-strings.js';
 import type { Explanation } from './explanation.js';
 import { Redactor } from './redactor.js';
 

@@ -3,7 +3,7 @@
  * can belong to another daemon. Reports therefore use an id only if the logs or their names show it.
  */
 import type { Analysis } from '../incident.js';
-import { mapStrings } from '../map-strings.js';
+import { mapStrings } from '../../base/map-strings.js';
 import { shortHost } from './names.js';
 
 interface Place {

@@ -1,6 +1,7 @@
 /** Rules about dfs.ha.fencing.methods: can the old active be fenced when it matters, and how long does it take? */
 import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
+import { shownFenceArgument, shownFenceCommand } from '../../base/shown/fencing.js';
 import { modelCommand } from '../../base/trivial-command.js';
 import type { SshFenceConfig } from '../../zkfc/config.js';
 import { parseFencingMethods, shellCommandsOf, type FencingMethod } from '../../zkfc/fencing/methods.js';
@@ -70,11 +71,11 @@ function parsesWithoutOwnClasses(methods = ''): boolean {
 const runnable = ({ methods = [], rejected }: Fencing): readonly FencingMethod[] =>
   methods.filter((method) => !rejected.includes(method));
 
-/** Commands of `shell(...)` that a simulated run does not carry out. */
+/** Commands of `shell(...)` that a simulated run does not carry out, as they may be shown. */
 export function commandsNotRun(subject: Subject): readonly string[] {
   const methods = fencings(subject).flatMap(runnable);
   const commands = methods.flatMap((method) => (method.kind === 'shell' ? (method.argument ?? []) : []));
-  return [...new Set(commands)].filter((command) => !modelCommand(command).isTrivial);
+  return [...new Set(commands)].filter((command) => !modelCommand(command).isTrivial).map(shownFenceCommand);
 }
 
 /** How a command ends, if that can be told without running it. */
@@ -113,7 +114,9 @@ function withoutLogin(methods: readonly FencingMethod[], { isRun }: Fencing): Pi
 }
 
 const list = (methods: readonly FencingMethod[]): string =>
-  methods.map(({ kind, argument }) => (argument === undefined ? kind : `${kind}(${argument})`)).join(', ');
+  methods
+    .map(({ kind, argument }) => (argument === undefined ? kind : `${kind}(${shownFenceArgument(kind, argument)})`))
+    .join(', ');
 
 export const FENCING_RULES: readonly Rule[] = [
   {
@@ -283,7 +286,7 @@ export const FENCING_RULES: readonly Rule[] = [
           'Hadoop sets no timeout on a fencing command. A script that waits for a management board which does not ' +
           'answer stops the failover, and no later method is tried.',
         where: [where],
-        values: { command: found[0]!.argument ?? '' },
+        values: { command: shownFenceCommand(found[0]!.argument ?? '') },
       };
     }),
   },

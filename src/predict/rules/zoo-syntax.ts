@@ -1,4 +1,5 @@
 /** Rules about text in zoo.cfg that ZooKeeper reads differently than its author intended. */
+import { shownSetting } from '../../base/shown/setting.js';
 import { hasComment } from '../../config/zookeeper/values.js';
 import { invisibleIn, visibleKey } from '../../config/zookeeper/invisible.js';
 import type { Rule } from '../finding.js';
@@ -34,7 +35,7 @@ export const ZOO_SYNTAX_RULES: readonly Rule[] = [
       zoo.flatMap(({ file }) =>
         [...file.properties.values()].filter(hasComment).map(({ key, value }) => ({
           title: `the comment after ${key} is part of its value`,
-          detail: `zoo.cfg has no end-of-line comments: ZooKeeper uses the whole text "${value}".`,
+          detail: `zoo.cfg has no end-of-line comments: ZooKeeper uses the whole text "${shownSetting(key, value)}".`,
           where: [zooWhere(file, key)],
           ...(/^data(Log)?Dir$/.test(key) && { condition: 'setting-misread/comment-in-directory' }),
         })),

@@ -2,6 +2,7 @@
 import { posix } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { hostPortText } from '../../base/host-port.js';
+import { shownFencingMethods } from '../../base/shown/fencing.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
 import { configurationOf } from '../../config/hadoop/load.js';
 import { getSuffixed, keySet, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
@@ -117,7 +118,8 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
         .map(({ path }) => path)
         .join(','),
     ),
-    FENCING_METHODS: getSuffixed(conf, 'dfs.ha.fencing.methods', nameservice)?.trim(),
+    FENCING_METHODS:
+      shownFencingMethods(getSuffixed(conf, 'dfs.ha.fencing.methods', nameservice)?.trim() ?? '') || undefined,
     ZK_QUORUM: written(view, 'ha.zookeeper.quorum'),
     SHARED_EDITS: shared,
     NEW_SHARED_EDITS: movedEdits(shared, hosts),

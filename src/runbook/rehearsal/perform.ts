@@ -13,6 +13,7 @@ import type { Site } from './site.js';
 import { type Task, task, unexpected } from './task.js';
 import type { Upgrade } from './upgrade/upgrade.js';
 import type { Values } from './values.js';
+import { shownHadoopValue } from '../../config/hadoop/shown.js';
 
 export interface Stage {
   /** The lab as the nameservice sees it. */
@@ -152,7 +153,7 @@ export function tasksOf(step: RunbookStep, stage: Stage, hosts = stage.cast[step
       case 'configure': {
         const fill = (text: string): string => expand(text, (name) => values.inSetting(host, name));
         const settings = Object.entries(step.settings).map(([key, value]) => [fill(key), fill(value)] as const);
-        const text = `set ${settings.map((pair) => pair.join('=')).join(', ')}`;
+        const text = `set ${settings.map(([key, value]) => `${key}=${shownHadoopValue(key, value)}`).join(', ')}`;
         return [task(text, () => files.change(whole, Object.fromEntries(settings)))];
       }
       default:

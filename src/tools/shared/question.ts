@@ -10,8 +10,9 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { ReadStream } from 'node:tty';
 import { LabError } from '../../base/errors.js';
+import { REDACTED } from '../../base/shown/forms.js';
 import { SCRIPT_MODES, type ScriptMode, type UserScript } from '../../base/user-script.js';
-import { hasTerminal, scriptText } from '../../cluster/state/script-choice.js';
+import { hasTerminal, scriptKey, scriptText } from '../../cluster/state/script-choice.js';
 import { embedding } from './embedding.js';
 
 const TTY = '/dev/tty';
@@ -39,6 +40,12 @@ export async function ask(scripts: readonly UserScript[], signal?: AbortSignal):
   });
 }
 
+/** Commands that differ only in hidden arguments differ in the start of the digest under which the answer is stored. */
+function identified(script: UserScript): string {
+  const text = scriptText(script);
+  return text.includes(REDACTED) ? `${text} [${/sha256:.{8}/.exec(scriptKey(script))?.[0]}]` : text;
+}
+
 async function prompt(
   scripts: readonly UserScript[],
   input: Readable,
@@ -47,7 +54,7 @@ async function prompt(
 ): Promise<ScriptMode> {
   const question = 'Stub or run? [stub] ';
   write('These commands would run on this machine with your permissions, and could reach real hosts:\n\n');
-  for (const script of scripts) write(`  ${scriptText(script)}\n`);
+  for (const script of scripts) write(`  ${identified(script)}\n`);
   write(`\n  stub  Log each command and treat it as successful (default)\n  run   Run the commands\n\n${question}`);
   const lines = createInterface({ input, terminal: false, signal });
   try {

@@ -4,12 +4,13 @@
  * there. Mirrors org.apache.hadoop.ha.NodeFencer.parseMethods.
  */
 import { LabError } from '../../base/errors.js';
+import { shownFenceArgument, shownFencingMethod } from '../../base/shown/fencing.js';
 
 export interface FencingMethod {
   readonly kind: 'shell' | 'sshfence' | 'powershell';
   /** Between the brackets; undefined without them. */
   readonly argument: string | undefined;
-  /** As Hadoop's log prints it: `org.apache.hadoop.ha.ShellCommandFencer(/bin/true)`. */
+  /** As Hadoop's log prints it, without secrets: `org.apache.hadoop.ha.ShellCommandFencer(/bin/true)`. */
   readonly text: string;
 }
 
@@ -49,14 +50,18 @@ function trimmed(line: string): string {
 
 function parseMethod(line: string): FencingMethod {
   const match = /^([a-zA-Z0-9.$]+)(?:\((.+)\))?$/.exec(line);
-  if (match === null) throw badFencing(`Unable to parse line: '${line}'`);
+  if (match === null) throw badFencing(`Unable to parse line: '${shownFencingMethod(line)}'`);
   const [, name, argument] = match;
   const known = CLASSES.get(name!);
   if (known === undefined) throw badFencing(`Could not find configured fencing method ${name!}`);
   if (known.kind === 'shell' && argument === undefined)
     throw badFencing("No argument passed to 'shell' fencing method");
   if (known.kind === 'sshfence') parseSshArgument(argument);
-  return { kind: known.kind, argument, text: `${known.className}(${argument ?? 'null'})` };
+  return {
+    kind: known.kind,
+    argument,
+    text: `${known.className}(${argument === undefined ? 'null' : shownFenceArgument(known.kind, argument)})`,
+  };
 }
 
 /** The argument of `shell`, split at its commas as Java does: without the empty parts at its end. */
@@ -73,7 +78,8 @@ export function parseSshArgument(argument: string | undefined): {
 } {
   if (argument === undefined || argument === '') return { user: undefined, port: 22 };
   const match = /^([^:]+?)?(?::(\d+))?$/.exec(argument);
-  if (match === null) throw badFencing(`Unable to parse user and SSH port: ${argument}`);
+  if (match === null)
+    throw badFencing(`Unable to parse user and SSH port: ${shownFenceArgument('sshfence', argument)}`);
   const port = match[2] === undefined ? 22 : Number(match[2]);
   if (port > 0x7fffffff) throw badFencing(`Port number '${match[2]}' invalid`);
   return { user: match[1], port };

@@ -5,10 +5,12 @@
  */
 import { emptyEnvironment } from '../../base/environment.js';
 import { LabError, messageOf } from '../../base/errors.js';
+import { shownFenceCommand } from '../../base/shown/fencing.js';
 import type { Host } from '../../host/host.js';
 import type { HaServiceState } from '../ha-service.js';
 import { shellCommandsOf } from './methods.js';
 import type { FencingSubject } from './subject.js';
+import { fenceOutputFilter } from '../../config/hadoop/fence-output.js';
 
 /** Long commands are shortened to this many characters in front of what they print. */
 const ABBREVIATED_LENGTH = 20;
@@ -17,11 +19,13 @@ const PROGRAM = /^\/[\w./-]+$/;
 
 export async function fenceByShell(host: Host, subject: FencingSubject, argument: string): Promise<boolean> {
   const command = commandFor(subject.transitionTo, argument);
-  const prefix = abbreviate(command, ABBREVIATED_LENGTH);
-  host.log.info(`Launched fencing command '${command}'`);
+  const shown = shownFenceCommand(command);
+  const prefix = abbreviate(shown, ABBREVIATED_LENGTH);
+  host.log.info(`Launched fencing command '${shown}'`);
   const env = shellEnvironment(subject);
-  const onStdout = (line: string): void => host.log.info(`${prefix}: ${line}`);
-  const onStderr = (line: string): void => host.log.warn(`${prefix}: ${line}`);
+  const safe = fenceOutputFilter(command, env);
+  const onStdout = (line: string): void => host.log.info(`${prefix}: ${safe(line)}`);
+  const onStderr = (line: string): void => host.log.warn(`${prefix}: ${safe(line)}`);
   const run = (file: string, ...args: readonly string[]) => host.exec.run({ file, args, env, onStdout, onStderr });
   const byShell = () => run('bash', '-e', '-c', command);
   try {
@@ -29,7 +33,7 @@ export async function fenceByShell(host: Host, subject: FencingSubject, argument
     const { exitCode } = await (PROGRAM.test(command) ? run(command).catch(byShell) : byShell());
     return exitCode === 0;
   } catch (error) {
-    host.log.warn(`Unable to execute ${command}: ${messageOf(error)}`);
+    host.log.warn(`Unable to execute ${shown}: ${safe(messageOf(error))}`);
     return false;
   }
 }
@@ -41,8 +45,10 @@ export async function fenceByShell(host: Host, subject: FencingSubject, argument
 function commandFor(transitionTo: HaServiceState | undefined, argument: string): string {
   const commands = shellCommandsOf(argument);
   if (commands.length === 1) return commands[0]!;
-  if (commands.length > 2)
-    throw new LabError('BAD_FENCING', `Expecting arguments size of at most two, getting [${commands.join(', ')}]`);
+  if (commands.length > 2) {
+    const shown = shellCommandsOf(shownFenceCommand(argument)).join(', ');
+    throw new LabError('BAD_FENCING', `Expecting arguments size of at most two, getting [${shown}]`);
+  }
   if (transitionTo === 'ACTIVE') return commands[0]!;
   if (transitionTo === 'STANDBY') return commands[1]!;
   throw new LabError('BAD_FENCING', `Unexpected HA service state:${transitionTo ?? 'null'}`);

@@ -5,7 +5,7 @@ import { shownFencingMethods } from '../../../src/base/shown/fencing.js';
 import { withoutValues } from '../../../src/base/shown/forms.js';
 
 test.each([
-  '/opt/fence.sh $target_host ${target_port} /var/log/fence.log',
+  `/opt/fence.sh $target_host \${target_port} /var/log/fence.log`,
   'timeout 20 sudo -u hdfs ./bin/fence --force || /bin/true',
   'ssh -p 2222 -o ConnectTimeout=5 root@m1 "systemctl stop hadoop-hdfs-namenode" >/dev/null 2>&1',
   'scp -r conf/core-site.xml hadoop@m2:/etc/hadoop',

@@ -281,7 +281,8 @@ describe('what is said of a mistake', () => {
     ['<!-- a -- b -->', "'--' is not allowed within a comment"],
     [property('a', 'b]]>c'), "']]>' is not allowed within text"],
     [property('a', 'b\x01c'), 'invalid XML character with code 1'],
-    [property('a', 'b &foo; c'), 'the entity &foo; is not declared'],
+    [property('a', 'b &nbsp; c'), 'the entity &nbsp; is not declared'],
+    [property('a', 'pass&word;'), 'the entity &<redacted>; is not declared'],
     ['<property name="a" value="x<y"/>', "'<' is not allowed within an attribute"],
     ['<xi:include href="x.xml"/>', 'the prefix of <xi:include> is not declared (xmlns:xi)'],
   ])('%s: what the parser here would let pass, and none of Apache does', (text, message) => {

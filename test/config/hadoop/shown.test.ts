@@ -13,7 +13,7 @@ const SECRET = [
   ...['fs.s3a.secret.key', 'fs.s3a.bucket.BUCKET.secret.key', 'fs.s3a.server-side-encryption.key'],
   ...['fs.azure.account.key.abcdefg.dfs.core.windows.net', 'fs.azure.account.oauth2.refresh.token'],
   ...['fs.adl.oauth2.credential', 'dfs.webhdfs.oauth2.access.token', 'ssl.server.keystore.keypassword'],
-  ...['httpfs.ssl.keystore.pass', 'hadoop.security.sensitive-config-keys'],
+  ...['httpfs.ssl.keystore.pass', 'fs.obs.secret.key', 'ha.zookeeper.auth', 'hadoop.security.sensitive-config-keys'],
 ];
 const OPEN = [
   ...['fs.defaultFS', 'dfs.replication', 'ssl.server.keystore.location', 'httpfs.config.dir'],
@@ -32,8 +32,8 @@ const dir = mkdtempSync(join(tmpdir(), 'halab-conf-'));
 afterAll(() => rmSync(dir, { recursive: true }));
 
 test('as XML or JSON, all of it or one key; what is not there is not found', async () => {
-  const property = '<property><name>a</name><value>${b}&lt;</value><final>true</final></property>';
-  const other = '<property><name>b</name><value>c</value></property>';
+  const property = '<property><name>a.dir</name><value>${b.dir}&lt;</value><final>true</final></property>';
+  const other = '<property><name>b.dir</name><value>c</value></property>';
   writeFileSync(join(dir, 'hdfs-site.xml'), `<configuration>${property}${other}</configuration>`);
   const shown = shownProperties(loadConfiguration(dir));
   const ask = (query: string, accept?: string) => {
@@ -44,13 +44,13 @@ test('as XML or JSON, all of it or one key; what is not there is not found', asy
     );
     return { status, body: String(body) };
   };
-  expect(ask('name=a', 'application/json')).toEqual({
+  expect(ask('name=a.dir', 'application/json')).toEqual({
     status: 200,
-    body: '{"property":{"key":"a","value":"c<","isFinal":true,"resource":"hdfs-site.xml"}}',
+    body: '{"property":{"key":"a.dir","value":"c<","isFinal":true,"resource":"hdfs-site.xml"}}',
   });
   for (const accept of [undefined, 'text/plain', 'text/xml'])
-    expect(ask('name=a', accept).body).toContain(
-      '<property><name>a</name><value>${b}&lt;</value><final>true</final><source>hdfs-site.xml</source></property>',
+    expect(ask('name=a.dir', accept).body).toContain(
+      '<property><name>a.dir</name><value>${b.dir}&lt;</value><final>true</final><source>hdfs-site.xml</source></property>',
     );
   expect(ask('name=none')).toEqual({ status: 404, body: 'Property none not found\n' });
   const all = JSON.parse(ask('', 'application/json').body) as { properties: Record<string, unknown>[] };

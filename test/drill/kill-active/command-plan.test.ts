@@ -79,8 +79,8 @@ describe('the drill', () => {
 
   test.each([
     ['on one line', 'a\nb', 'a\\nb'],
-    ['of up to 200 characters', '💀'.repeat(200), '💀'.repeat(200)],
-    ['shortened to 200 characters', '💀'.repeat(201), `${'💀'.repeat(200)}...`],
+    ['of up to 200 characters', '𝐀'.repeat(200), '𝐀'.repeat(200)],
+    ['shortened to 200 characters', '𝐀'.repeat(201), `${'𝐀'.repeat(200)}...`],
   ])('has the command as its title, %s', (_, line, shown) => {
     expect(commandDrill(ordinary, actionOf(line), restore).title).toBe(`${shown}, under load`);
   });

@@ -4,7 +4,7 @@ import { CommandSupervisor } from '../../../src/drill/kill-active/command-superv
 import { cut, scripted } from './scripted-arena.js';
 import { MANUAL, planOf } from './states.js';
 
-const EXITED = { exitCode: 0, timedOut: false, stdout: '', stderr: '' };
+const EXITED = { exitCode: 0, timedOut: false, stdout: '', stderr: '', shown: (output) => output };
 const runOf = (startedAtMs) => ({ startedAtMs, title: 'x', steps: [{ index: 0 }, { index: 2 }], explanation: [] });
 
 function supervise(arena, options, findCrlf) {

@@ -227,8 +227,8 @@ describe('a command that fails', () => {
 
   test('stays text in every report, as does its output', () =>
     inSmallCluster({}, async (cluster) => {
-      const line = '<img src=x>\u001b[2J\nPASSED';
-      const { text, run } = await withScript(cluster, async () => ({ exitCode: 1, stderr: line }), { line });
+      const [line, stderr] = ['<img /x/y>\u001b\nPASSED', '<img src=x>\u001b[2J\nPASSED'];
+      const { text, run } = await withScript(cluster, async () => ({ exitCode: 1, stderr }), { line });
       expect(text).toContain('Output     <img src=x>\\u001b[2J');
       for (const report of [htmlReport(run, []), markdown(run)]) expect(report).not.toMatch(/(?<!\\)<img/);
       expect([text.includes('\u001b'), /^PASSED/m.test(text)]).toEqual([false, false]);

@@ -68,7 +68,7 @@ test('the replay injects the same faults of every kind at the same times, and a 
 
 test('the replay keeps the other steps and the settings, and finds its topology from any directory', async () => {
   const text =
-    `${HEAD}topology: ../conf\nconfig: {hadoop: {fs.permissions.umask-mode: 022, a.b: "x: y"}}\n` +
+    `${HEAD}topology: ../conf\nconfig: {hadoop: {fs.permissions.umask-mode: 022, a.dir: "x: y"}}\n` +
     'steps: [&s {storm: {every: 1s, of: pause}, for: 5s}, {name: crash, kill: zk1}, *s,' +
     ' {storm: {every: 9h}, for: 1s}]\n' +
     'expect: [{event: BecameActive, after: crash, never: true}]\n';

@@ -78,7 +78,7 @@ describe('shell', () => {
   test.each([
     ['a', [NOT_STARTED], 'Unable to execute a: not found'],
     ['a,b', [], 'Unexpected HA service state:null'],
-    ['a,b,c', [], 'Expecting arguments size of at most two, getting [a, b, c]'],
+    ['a,b,c', [], 'Expecting arguments size of at most two, getting [<redacted>, <redacted>, <redacted>]'],
   ])('%s fails in a ZKFC without running', async (command, results, reason) => {
     const { isFenced, events } = await attempt(`shell(${command})`, results);
     expect(isFenced).toBe(false);

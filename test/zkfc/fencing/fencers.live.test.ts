@@ -19,11 +19,11 @@ afterEach(() => {
 describe('shell', () => {
   test('exit code 0 is success; output is logged, errors as warnings, under a short name', async () => {
     const { host, log } = hostWith();
-    expect(await fence(host, 'shell(echo out; echo err >&2; echo a longer line of a script)')).toBe(
-      'org.apache.hadoop.ha.ShellCommandFencer(echo out; echo err >&2; echo a longer line of a script)',
+    expect(await fence(host, 'shell(echo out; echo err >&2; echo more)')).toBe(
+      'org.apache.hadoop.ha.ShellCommandFencer(echo <redacted>; echo <redacted> >&2; echo <redacted>)',
     );
-    expect(log).toContain('info echo out... a script: out');
-    expect(log).toContain('warn echo out... a script: err');
+    expect(log).toContain('info echo <re...redacted>: out');
+    expect(log).toContain('warn echo <re...redacted>: err');
   });
 
   test('any other exit code is none, also that of a command in the middle', async () => {

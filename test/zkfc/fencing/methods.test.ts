@@ -18,7 +18,7 @@ describe('parseFencingMethods', () => {
     `),
     ).toEqual([
       'org.apache.hadoop.ha.SshFenceByTcpPort(hdfs:2222)',
-      'org.apache.hadoop.ha.ShellCommandFencer(/path/to/my/script.sh arg1 arg2)',
+      'org.apache.hadoop.ha.ShellCommandFencer(/path/to/my/script.sh <redacted> <redacted>)',
       'org.apache.hadoop.ha.ShellCommandFencer(/bin/true)',
       'org.apache.hadoop.ha.SshFenceByTcpPort(null)',
       'org.apache.hadoop.ha.PowerShellFencer(NameNode)',
@@ -39,14 +39,14 @@ describe('parseFencingMethods', () => {
     ['shell', "No argument passed to 'shell' fencing method"],
     ['shell()', "Unable to parse line: 'shell()'"],
     ['shell(a\nb)', "Unable to parse line: 'shell(a'"],
-    ['shell(a\rb)', "Unable to parse line: 'shell(a\rb)'"],
+    ['shell(a\roff)', "Unable to parse line: 'shell(a\roff)'"],
     ['shell(echo #x)', "Unable to parse line: 'shell(echo'"],
-    ['shell(x) y', "Unable to parse line: 'shell(x) y'"],
+    ['shell(x) y', "Unable to parse line: 'shell(x) <redacted>'"],
     ['SHELL(x)', 'Could not find configured fencing method SHELL'],
     ['\u00a0shell(x)', "Unable to parse line: '\u00a0shell(x)'"],
     ['sshfence(a:)', 'Unable to parse user and SSH port: a:'],
-    ['sshfence(a:b:22)', 'Unable to parse user and SSH port: a:b:22'],
-    ['sshfence(a:b)', 'Unable to parse user and SSH port: a:b'],
+    ['sshfence(a:b:22)', 'Unable to parse user and SSH port: <redacted>'],
+    ['sshfence(a:b)', 'Unable to parse user and SSH port: <redacted>'],
     ['sshfence(a:99999999999)', "Port number '99999999999' invalid"],
   ])("%s is refused in Hadoop's words", (spec, message) => {
     expect(() => parseFencingMethods(spec)).toThrow(

@@ -20,6 +20,7 @@ import { jvmDir } from '../../state/state-dir.js';
 import { replaceFile } from '../../state/state-file.js';
 import type { ToolRequest } from '../runtime.js';
 import { hadoopSettings, type HadoopSettings } from './hadoop-settings.js';
+import { PRIVATE } from '../../plan/copy-mode.js';
 
 /** `dropped` has only the options' keys. Throws LabError `BAD_CONFIG`, also for a host outside the lab. */
 export function settingsWith(
@@ -56,6 +57,6 @@ export async function jvmOptions(
   // A running daemon may read its own options again.
   const name = `options-${createHash('sha256').update(xml).digest('hex').slice(0, 8)}.xml`;
   for (const directory of directories) makeDirectory(directory);
-  for (const [file, content] of [...files, [name, xml] as const]) replaceFile(join(home, file), content);
+  for (const [file, content] of [...files, [name, xml] as const]) replaceFile(join(home, file), content, PRIVATE.mode);
   return ['-conf', join(home, name)];
 }

@@ -25,7 +25,7 @@ import { envOf, hostOf, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { userName } from '../../plan/surroundings.js';
 import { hostPath, jvmDir } from '../../state/state-dir.js';
 import { auditsCalls } from './call-audit.js';
-import { fencingMethods } from './fencing.js';
+import { JvmFencing } from './fencing.js';
 import { isHarmless } from './hadoop-keys.js';
 import { jvmEndpoint, jvmName } from './hosts.js';
 import { hadoopKerberosSettings } from './kerberos-settings.js';
@@ -79,13 +79,14 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
   }
   const hostLists = role.kind === 'namenode' ? HOST_LISTS.filter((key) => conf.get(key)) : [];
   const directory = jvmDir(lab.dir, role.host, role.id);
+  const fencing = new JvmFencing();
   const plain = new Map([
     ...passed,
     ...services.flatMap((each) => serviceAddresses(lab, each)),
     ...clusterAddresses(lab, cluster, service),
     ...listeners(lab, role, service),
     ...storage(lab, role, conf, service),
-    ...failover(lab, role, conf, service),
+    ...failover(lab, role, conf, service, fencing),
     ...hostLists.map((key) => [key, join(directory, key)] as const),
     ...(auditsCalls(lab, role) ? [['hadoop.caller.context.enabled', 'true'] as const] : []),
     ['hadoop.tmp.dir', join(directory, 'tmp')],
@@ -103,7 +104,13 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
   // Hadoop refuses a checked volume that does not exist.
   const volumes = plain.get(CHECKED_VOLUMES)?.split(',') ?? [];
   const directories = volumes.map((uri) => fileURLToPath(uri));
-  return { settings, plain, files, directories, dropped: dropped.filter((key) => !isReplaced(key)) };
+  return {
+    settings,
+    plain,
+    files: [...files, ...fencing.files()],
+    directories,
+    dropped: dropped.filter((key) => !isReplaced(key)),
+  };
 }
 
 const CHECKED_VOLUMES = 'dfs.namenode.resource.checked.volumes';
@@ -209,7 +216,13 @@ function storage(lab: Lab, role: PlannedRole, conf: LoadedConfiguration, service
   }
 }
 
-function failover(lab: Lab, role: PlannedRole, conf: LoadedConfiguration, { id }: Nameservice): Entries {
+function failover(
+  lab: Lab,
+  role: PlannedRole,
+  conf: LoadedConfiguration,
+  { id }: Nameservice,
+  fencing: JvmFencing,
+): Entries {
   const { kind, nameNodeId = '' } = role;
   if (kind !== 'zkfc') return [];
   const user = userName(envOf(lab));
@@ -218,6 +231,6 @@ function failover(lab: Lab, role: PlannedRole, conf: LoadedConfiguration, { id }
   return [
     ['ha.zookeeper.acl', zookeeperAcl],
     ...(zookeeperAuth === undefined ? [] : [['ha.zookeeper.auth', zookeeperAuth] as const]),
-    ...methods.map((key) => [key, fencingMethods(conf.get(key) ?? '')] as const),
+    ...methods.map((key) => [key, fencing.methods(conf.get(key) ?? '')] as const),
   ];
 }

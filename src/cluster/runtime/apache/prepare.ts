@@ -36,6 +36,7 @@ import { zooSettings } from './zoo-settings.js';
 import { describeHosts } from '../../host-conf/describe-host.js';
 import { ownFilesAt } from '../../host-conf/own-files.js';
 import { confPlace } from '../../process/environment.js';
+import { PRIVATE } from '../../plan/copy-mode.js';
 
 /** For roles that are Apache's and do not run. Rejects LabError of Java, Maven or the configuration. */
 export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], options: PrepareOptions): Promise<Prepared> {
@@ -112,7 +113,7 @@ export async function updateSiteFiles(lab: Lab, roles: readonly PlannedRole[], d
   const describedFor = await describeHosts(lab, described);
   for (const role of roles.filter(({ kind }) => kind === 'datanode'))
     for (const [name, text] of siteFiles(hadoopSettings(lab, role, describedFor(role).cluster).settings))
-      writeFileSync(join(jvmDir(lab.dir, role.host, role.id), name), text);
+      writeFileSync(join(jvmDir(lab.dir, role.host, role.id), name), text, PRIVATE);
 }
 
 /** An installation may have been upgraded in place since the lab chose it. */
@@ -146,11 +147,12 @@ async function configurationOf(
   assert(zoo !== undefined, `${role.id} has no zoo.cfg`);
   const envDir = ownFilesAt(confPlace(lab, role.host, 'zookeeper'))?.envDir;
   const system = systemProperties(await environmentOfCopy(zoo, labScripts(lab.dir), envDir));
-  const { settings, properties, dropped } = zooSettings(lab, role, zoo, system);
+  const { settings, properties, hidden, dropped } = zooSettings(lab, role, zoo, system);
   const lines = [...settings, ...(lab.plan.kerberos?.zookeeper ? ZOOKEEPER_SASL_SETTINGS : [])];
   return {
     files: Object.fromEntries([
-      ['zoo.cfg', lines.map(([key, value]) => `${key}=${escapeProperty(value)}\n`).join('')],
+      ['zoo.cfg', propertiesText(lines)],
+      ...(hidden.size === 0 ? [] : [['hidden.properties', propertiesText([...hidden])]]),
       zooLaunchFile(role, zoo),
     ]),
     options: propertyOptions(Object.fromEntries(properties)),
@@ -159,13 +161,16 @@ async function configurationOf(
   };
 }
 
+const propertiesText = (lines: readonly (readonly [string, string])[]): string =>
+  lines.map(([key, value]) => `${key}=${escapeProperty(value)}\n`).join('');
+
 function writeDirectory(directory: string, files: Files): void {
   try {
     rmSync(directory, { recursive: true, force: true });
     mkdirSync(join(directory, 'tmp'), { recursive: true });
     for (const [name, content] of Object.entries(files)) {
       mkdirSync(dirname(join(directory, name)), { recursive: true });
-      writeFileSync(join(directory, name), content);
+      writeFileSync(join(directory, name), content, PRIVATE);
     }
   } catch (error) {
     throw diskError(error, directory);

@@ -1,5 +1,6 @@
 /** The zoo.cfg and system properties of one JVM, under the same rules as hadoop-settings.ts. */
 import { LabError } from '../../../base/errors.js';
+import { shownSetting } from '../../../base/shown/setting.js';
 import type { SystemProperties } from '../../../config/zookeeper/jvm-flags.js';
 import { findFileKey, findProperty } from '../../../config/zookeeper/keys.js';
 import type { ZooFile } from '../../../config/zoo.js';
@@ -37,6 +38,8 @@ function isHarmless(key: string, value: string, isKnown: boolean): boolean {
 export interface ZooSettings {
   readonly settings: ReadonlyMap<string, string>;
   readonly properties: ReadonlyMap<string, string>;
+  /** System properties that may be secrets. The agent sets them (lab/agent/halab/HiddenProperties.java). */
+  readonly hidden: ReadonlyMap<string, string>;
   /** The user's keys and system properties that the JVM does not get. */
   readonly dropped: readonly string[];
 }
@@ -45,6 +48,7 @@ export interface ZooSettings {
 export function zooSettings(lab: Lab, role: PlannedRole, zoo: ZooFile, system: SystemProperties): ZooSettings {
   const settings = new Map<string, string>();
   const properties = new Map<string, string>();
+  const hidden = new Map<string, string>();
   const dropped: string[] = [];
   for (const [key, { value }] of zoo.properties) {
     if (REPLACED.test(key)) continue;
@@ -56,6 +60,16 @@ export function zooSettings(lab: Lab, role: PlannedRole, zoo: ZooFile, system: S
     if (isKnown && isHarmless(name.replace(/^zookeeper\./, ''), value, isKnown)) properties.set(name, value);
     else dropped.push(`-D${name}`);
   }
+  // As in ZooKeeper, a line of zoo.cfg overrides a system property. A known key with a number is no secret.
+  for (const [prefix, values] of [
+    ['', properties],
+    ['zookeeper.', settings],
+  ] as const)
+    for (const [key, value] of values) {
+      if (SCALAR.test(value) || shownSetting(key, value) === value) continue;
+      hidden.set(prefix + key, value);
+      values.delete(key);
+    }
   const { address, portShift } = hostOf(lab.plan, role.host);
   const adminPort = zoo.properties.get('admin.serverPort')?.value ?? system.get('zookeeper.admin.serverPort')?.value;
   const own = {
@@ -68,7 +82,7 @@ export function zooSettings(lab: Lab, role: PlannedRole, zoo: ZooFile, system: S
   };
   for (const [key, value] of Object.entries(own)) settings.set(key, String(value));
   for (const { sid, type } of zoo.servers) settings.set(`server.${sid}`, `${peerAddress(lab, zoo, sid)}:${type}`);
-  return { settings, properties, dropped };
+  return { settings, properties, hidden, dropped };
 }
 
 function peerAddress({ plan }: Lab, zoo: ZooFile, sid: number): string {
