@@ -32,6 +32,7 @@ public final class Agent implements ClassFileTransformer {
       instrumentation.addTransformer(agent);
       agent.load(SOCKETS);
       if (Fencing.isConfigured()) agent.load(FENCERS);
+      HiddenProperties.load();
     } catch (Exception | LinkageError error) {
       System.err.println("halab: cannot confine this JVM (Java " + Runtime.version() + ") to its lab: " + error);
       System.exit(1);
