@@ -26,7 +26,13 @@ done
 function _halab_exec {
   [[ -n $_halab_file ]] || { echo "$_halab_name: command not found" >&2; exit 127; }
   [[ -z $_halab_cwd ]] || { [[ -d $_halab_cwd ]] || command -p mkdir -p "$_halab_cwd"; cd "$_halab_cwd" || exit; }
-  [[ $_halab_name != rm || -z ${HALAB_LOGIN-} && " $*" != *' -'* ]] || { _halab_load trash; _halab_try_trash "$@"; }
+  case $_halab_name in
+    rm) _halab_load trash; _halab_trash_rm "$@" ;;
+    find) [[ " $* " != *' -delete '* ]] || { _halab_load trash; _halab_trash_find "$@"; } ;;
+    cp | dd | install | ln | mkdir | mv | sed | tee | touch | truncate)
+      [[ -z ${HALAB_WRITABLE-} || $# == 0 ]] || { _halab_load denied; _halab_run_if_denied "$@"; }
+      ;;
+  esac
   exec -a "$_halab_called" "$_halab_file" "$@"
 }
 

@@ -1,6 +1,7 @@
 # The startup file of a live lesson's shell. It reports each command to the lesson on descriptor 3.
 # ~/.bashrc is not read, because it may point HADOOP_CONF_DIR or PATH at a real cluster.
 . "$BASH_ENV"
+unset HALAB_LESSON_CHANNEL
 # The user's history file is not used.
 HISTFILE=/dev/null HISTSIZE=1000
 # A stray Ctrl-D would stop the cluster.

@@ -27,6 +27,7 @@ const PROGRAMS = {
   hadoop: 'tools/hadoop/hadoop.ts',
   hdfs: 'tools/hadoop/hdfs.ts',
   jps: 'tools/hadoop/jps.ts',
+  'lab-confine': 'tools/hosts/lab-confine.ts',
   'lab-docker': 'tools/hosts/lab-docker.ts',
   'lab-exit': 'tools/hosts/lab-exit.ts',
   'lab-fence': 'tools/hosts/lab-fence.ts',

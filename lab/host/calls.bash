@@ -27,6 +27,7 @@ function _halab_adopt {
   [[ $1 != *[!A-Za-z0-9_.+@/-]* && -n $name ]] || return 0
   if [[ $1 == /*bin/"$name" && " jps ${HALAB_EXIT_COMMANDS-} " == *" $name "* ]]; then action=_halab_run_by_name
   elif [[ $link -ef $_halab_lab/hosts-bin/sftp && -f $1 && -x $1 ]]; then :
+  elif [[ " ${HALAB_EXIT_COMMANDS-} " == *" $name "* && -f $1 && -x $1 ]]; then action=_halab_run_by_name
   elif [[ $1 == *bin/"$name" && (-f $_halab_lab/bin/$name || $link -ef $_halab_lab/hosts-bin/yarn) ]]; then
     action=_halab_run_installed
   elif [[ $1 == /*bin/* || $1 == /etc/* ]] && _halab_manages "$1"; then action=_halab_run_manager

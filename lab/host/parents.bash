@@ -1,5 +1,6 @@
 # Part of host-program.bash: the machine's directories that contain a storage directory. A program that descends from
-# one of them finds the machine's storage by itself, so it cannot be redirected, only refused.
+# one of them finds the machine's storage by itself, so it cannot be redirected. The kernel denies its writes, but not
+# a change of modes or times, so it is refused.
 
 function _halab_stop {
   printf '%s: refused, because %s\n  %s\n' "$_halab_name" "$1" "$2" >&2
@@ -40,16 +41,12 @@ function _halab_spare_each {
   for at in "${!_halab_sides[@]}"; do [[ ${_halab_sides[at]} != machine ]] || "$1" "${_halab_names[at]}"; done
 }
 
-# Checks every argument, and the working directory of a program that changes files which are not its arguments.
 function _halab_check_parents {
-  case "$_halab_name ${_halab_words[*]}" in
-    mkdir* | mktemp* | touch*) return ;;
-    'rm '*) _halab_spare_each _halab_spare_parent ;;
-    'find '[-\(!]* | 7z* | 'cpio '* | 'git clean'* | 'git stash'* | 'jar '* | 'patch '* | 'pax '* | 'unzip '*)
-      [[ -n $_halab_cwd ]] || _halab_spare_storage "${PWD%/}"
-      ;;
+  case $_halab_name in
+    rm) _halab_spare_each _halab_spare_parent ;;
+    mkdir | mktemp | touch) ;;
+    *) _halab_spare_each _halab_spare_storage ;;
   esac
-  _halab_spare_each _halab_spare_storage
 }
 
 # Refuses an option with which an archiver or rsync would move the user's files into the lab.

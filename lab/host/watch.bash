@@ -32,6 +32,18 @@ function _halab_check {
   _halab_keep_path
 }
 
+# Explains a write that the kernel is about to deny. A trap hides the standard error, so it uses descriptor 218.
+function _halab_check_writes {
+  [[ -n ${HALAB_WRITABLE-} ]] || return 0
+  case ${BASH_COMMAND//> \/dev\//} in *'> '* | *'>| '* | *' -'[ce]' '*/*) ;; *) return 0 ;; esac
+  local _halab_text=$BASH_COMMAND
+  (
+    set +aeETvx
+    trap - DEBUG ERR RETURN
+    builtin . "$_halab_lab/host/denied.bash" && _halab_check_command "$_halab_text" 2>&218
+  ) || :
+}
+
 function _halab_returned { _halab_restore_after "$BASH_COMMAND"; _halab_check; }
 
 # _halab_watch LINE: the DEBUG trap of a script. With `set -T`, it also runs in functions and subshells.
@@ -48,6 +60,7 @@ function _halab_watch {
   esac
   [[ -n $before ]] || case $_halab_limits:$BASH_COMMAND in [!:]* | *'$-'* | *'${-'*) set +T ;; *) set -T ;; esac
   _halab_check
+  _halab_check_writes
   [[ $_halab_limits != v* || -n ${HALAB_REMOTE-}$_halab_left$_halab_needs_trap ]] || trap - DEBUG
 }
 declare -ft _halab_watch
@@ -61,6 +74,7 @@ function _halab_typed {
     builtin kill -INT $$
   _halab_adopt_all "$BASH_COMMAND"
   _halab_check
+  _halab_check_writes 218>&1
   return "$1"
 }
 
@@ -80,7 +94,10 @@ _halab_before_prompt+=' 2> /dev/null'
 trap '{ _halab_returned "$_" || : "$_"; } 2> /dev/null' RETURN
 if [[ $- != *i* ]]; then
   [[ -n $_halab_limits ]] || set -T
-  trap '{ _halab_watch $LINENO "$_" || : "$_"; } 2> /dev/null' DEBUG
+  # The first redirection fails if the script has closed its standard error.
+  _halab_trap='{ _halab_watch $LINENO "$_" || : "$_"; }'
+  # shellcheck disable=SC2064
+  trap "$_halab_trap 218>&2 2> /dev/null || $_halab_trap 2> /dev/null" DEBUG
 else
   _halab_guard_launchers
   [[ -n $(trap -p DEBUG) ]] || set -T

@@ -5,13 +5,14 @@ import { messageOf } from '../base/errors.js';
 import { shellWord } from '../base/shell-word.js';
 import { shownFenceCommand } from '../base/shown/fencing.js';
 import { lossCauseOf } from '../bugs/lost-writes.js';
+import { confinementOf } from '../cluster/confinement/confinement.js';
 import { chosenProfile, envOf, labSeenBy, type Lab } from '../cluster/plan/plan.js';
 import { userName } from '../cluster/plan/surroundings.js';
 import { labCommand } from '../cluster/state/lab-command.js';
 import { runsDir } from '../cluster/state/state-dir.js';
 import { inTurn } from '../cluster/take-turns.js';
 import { runKillRounds, type Rounds, type RoundsOptions } from '../drill/kill-active/rounds.js';
-import { entryWarning, leftOutWarning } from '../cluster/paths/report.js';
+import { leftOutWarning, refreshPaths } from '../cluster/paths/report.js';
 import { openRecording } from '../recorder/recording.js';
 import { findCrlf } from './line-ends.js';
 
@@ -31,8 +32,13 @@ export function killActiveIn(lab: Lab, options: KillActiveOptions): Promise<Roun
 async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOptions): Promise<Rounds> {
   const { target, command, say } = options;
   const { nameservice, source } = labSeenBy(lab, ns).plan;
-  for (const warning of command ? [await entryWarning(lab), leftOutWarning(lab)] : [])
+  if (command !== undefined) {
+    await refreshPaths(lab);
+    // A refusal comes before the first write.
+    confinementOf(lab);
+    const warning = leftOutWarning(lab);
     if (warning !== undefined) say(`warning: ${warning}`);
+  }
   const arena = openLiveArena(lab, { nameservice, polls: true, watchesSignals: command !== undefined });
   const others = mappedServices(lab.plan)
     .filter((each) => each.nameservice !== nameservice)

@@ -186,8 +186,13 @@ export function openLiveArena(
       const outside = host === undefined && isOutside ? OUTSIDE_MARK : {};
       const step = host === undefined ? CLIENT_STEP_MARK : {};
       const env = { ...shellEnvironment(lab, host ?? firstHost), ...options.env, ...outside, ...step, ...TASK_MARK };
-      if (signal === undefined) return run(argv, env, stdin, onOutput);
-      return (await import('./abortable-command.js')).runAbortable(argv, env, { ...options, signal });
+      const launch = (words: readonly string[], variables: NodeJS.ProcessEnv): ReturnType<Arena['command']> =>
+        signal === undefined
+          ? run(words, variables, stdin, onOutput)
+          : import('./abortable-command.js').then((it) => it.runAbortable(words, variables, { ...options, signal }));
+      // haadmin writes no file, and an outage may be waiting for it.
+      if (argv[0] === 'hdfs' && argv[1] === 'haadmin') return launch(argv, env);
+      return (await import('./confined-command.js')).runConfined(whole, argv, env, launch, onOutput);
     },
     listen(listener) {
       watch ??= new LiveWatch(lab, own.clock, concernsOnly(whole, map), watchesSignals);

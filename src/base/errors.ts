@@ -78,6 +78,7 @@ const CODES = {
   SUPERVISOR_GONE: true,
   TOO_LARGE: true,
   TOO_LONG: true,
+  UNCONFINED: true,
   UNEXPECTED_RESULT: true,
   UNKNOWN_TARGET: true,
   UNSUPPORTED: true,

@@ -191,6 +191,14 @@ export class HalabCommand extends Command {
     return this.addOption(new Option('--scripts <mode>', description).choices(SCRIPT_MODES));
   }
 
+  /** For a command that runs the user's programs on a lab host. */
+  confinementOptions(): this {
+    const added = (path: string, paths: readonly string[] = []): readonly string[] => [...paths, path];
+    return this.option('--allow-write <path>', 'Let programs also change this file or directory (repeatable)', added)
+      .option('--unconfined', "Let programs change all of your files, even this machine's HDFS data, and use all ports")
+      .completes({ '--allow-write': 'file' });
+  }
+
   /** Sets the action, which receives the arguments and then the options. */
   runs<A extends unknown[]>(load: () => Promise<(...args: A) => Done>): this {
     return this.acts(async () => {

@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { orElse } from '../../src/base/or-else.js';
+import { confinedLaunch } from '../../src/cluster/confinement/launch.js';
 import { openLab } from '../../src/cluster/lab.js';
 import { probeLab, type ProbeOptions } from '../../src/cluster/probe.js';
 import { strayProcesses } from '../../src/cluster/process/strays.js';
@@ -55,6 +57,15 @@ export function run(
   });
 }
 
+/** Runs a command with the variables of an earlier shell, and in a confinement like that shell's. */
+async function runConfined(dir: string, argv: readonly string[], env: Readonly<Record<string, string>>): Promise<Ran> {
+  const { HALAB_TCP_CONFINED: _consentMayHaveChanged, ...variables } = env;
+  const lab = orElse(() => openLab({ dir, name: undefined }), undefined);
+  if (lab === undefined) return run(argv[0], argv.slice(1), env);
+  const launch = confinedLaunch(lab, argv, variables);
+  return run(launch.argv[0], launch.argv.slice(1), launch.env).finally(launch.release);
+}
+
 export class LabFixture {
   readonly home = mkdtempSync(join(tmpdir(), 'halab-test-'));
   /** A blank in it: nothing may fall apart there. */
@@ -96,7 +107,7 @@ export class LabFixture {
       this.#environments.set(host, env);
     }
     // A busy machine takes its time for a stop as well.
-    return run('bash', ['-c', line], { HADOOP_STOP_TIMEOUT: '120', ...env });
+    return runConfined(this.dir, ['bash', '-c', line], { HADOOP_STOP_TIMEOUT: '120', ...env });
   }
 
   /** As `halab status --json` tells it, without a process for each look; memory, which is half the work, if asked. */

@@ -6,7 +6,8 @@ import { refreshPathTables } from '../../src/cluster/paths/table-file.js';
 import { pathTable } from '../../src/cluster/paths/table.js';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
 import { packageRoot } from '../../src/config/package-root.js';
-import { machineDataWarning, pathsText } from '../../src/cluster/paths/report.js';
+import { machineData } from '../../src/cluster/confinement/confinement.js';
+import { pathsText } from '../../src/cluster/paths/report.js';
 import { labOnDisk } from './host-conf/fixture.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-table-'));
@@ -50,14 +51,17 @@ test('--paths lists a parent only if the machine lacks it', async () => {
   ]);
 });
 
-test('the warning needs data, also behind a link', () => {
-  const [disk, link] = [join(dir, 'disk'), join(dir, 'link')];
+test("the machine's data is found also behind a link, and in a file", async () => {
+  const { lab } = await labOnDisk();
+  const [disk, link, myid] = ['disk', 'link', 'myid'].map((name) => join(dir, name));
   mkdirSync(disk);
   symlinkSync(disk, link);
-  const table = { storage: [join(dir, 'missing'), link], mounted: [] };
-  expect(machineDataWarning(table)).toBeUndefined();
+  writeFileSync(join(lab.dir, 'homes/m3/paths.bash'), `# ${JSON.stringify([join(dir, 'missing'), link, myid])}\n`);
+  expect(machineData(lab)).toBeUndefined();
+  writeFileSync(myid, '1');
+  expect(machineData(lab)).toBe(myid);
   writeFileSync(join(disk, 'VERSION'), '');
-  expect(machineDataWarning(table)).toContain(`data in ${link}.`);
+  expect(machineData(lab)).toBe(link);
 });
 
 test("the storage in a table of 0.7.0 is kept, and one terminal's home never becomes storage for another", async () => {

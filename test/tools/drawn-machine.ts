@@ -4,6 +4,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { landlockAbi } from '../../src/host/live/landlock.js';
 import { cleanEnvironment, root } from '../cluster/lab-fixture.js';
 
 const halab = process.env.HALAB_UNDER_TEST ?? join(root, 'lab/bin/halab');
@@ -99,9 +100,18 @@ export function openShell(drawn) {
   expect(entry.status, entry.stderr).toBe(0);
   for (const host of drawn.hostsHaveData ? ['m1', 'm2'] : [])
     write(join(lab, host, machine.S, 'current/VERSION'), host);
+  const inside = Object.fromEntries(entry.stdout.split('\0').map((line) => line.split(/=(.*)/s)));
   return {
-    ...{ box, lab, machine, outside, warnings: entry.stderr },
-    inside: Object.fromEntries(entry.stdout.split('\0').map((line) => line.split(/=(.*)/s))),
+    ...{ box, lab, machine, outside, inside },
+    /** Runs a line in that shell's confinement. */
+    inShell(line) {
+      const listed = (name) => (inside[name] ?? '').split(':').filter(Boolean);
+      const confinement = { abi: landlockAbi(), writable: listed('HALAB_WRITABLE'), spared: listed('HALAB_SPARED') };
+      const launcher = [join(root, 'dist/bundle/lab-confine.js'), JSON.stringify(confinement), '/bin/bash', 'bash'];
+      return inside.HALAB_WRITABLE
+        ? run(process.execPath, [...launcher, '-c', line], inside)
+        : run('bash', ['-c', line], inside);
+    },
     /** It may refuse files whose variables it lacks. */
     openSecondTerminal({ has }) {
       if (has === 'the original files') copyBook(conf);

@@ -190,7 +190,6 @@ describe('the machine has a storage directory too', () => {
     'mv $P $P.old',
     'chmod -R 0 $P',
     'find $P -name VERSION -delete',
-    'cd $P; find -name VERSION -delete',
     'ln -s $P link; rm -rf link/',
     'mkdir -p a/nn/new; cp -R a/. $P',
     'mkdir -p parent/nn/new; cp -R parent $P/..',

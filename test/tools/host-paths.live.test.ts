@@ -45,13 +45,11 @@ test.for([...SEEDS, 998_113])(
   "the machine's storage is unchanged, and no other file is lost: seed %i",
   async (seed) => {
     const { steps, removals: _removals, plainLines: _lines, ...drawn } = await drawCase(seed);
-    const { box, lab, machine, outside, inside, warnings, openSecondTerminal, wipe } = openShell(drawn);
+    const { box, lab, machine, outside, inShell, openSecondTerminal, wipe } = openShell(drawn);
     const twin = { ...variablesFor(join(box, 'twin'), drawn), HADOOP_CONF_DIR: join(box, 'twin/conf') };
     const history = [JSON.stringify(drawn)];
-    if (!process.env.HALAB_UNDER_TEST)
-      expect(warnings.includes(`own data in ${machine.S}`), history[0]).toBe(drawn.machineHas.startsWith('data'));
     // A shell that refused everything would lose nothing.
-    expect(run('bash', ['-c', 'cp notes copy && rm copy'], inside).status).toBe(0);
+    expect(inShell('cp notes copy && rm copy').status).toBe(0);
 
     const storage = () => [machine.S, ...(fs.existsSync(machine.S) ? [fs.realpathSync(machine.S)] : [])].map(listing);
     const before = storage();
@@ -68,9 +66,9 @@ test.for([...SEEDS, 998_113])(
       buildTwin(machine, twin, join(lab, 'm1', machine.B));
       run('bash', ['-c', plain], { ...outside, ...twin });
       history.push(line);
-      expect(run('bash', ['-c', line], inside).stderr, history.join('\n')).not.toMatch(/_halab_\w+:|syntax error/);
+      expect(inShell(line).stderr, history.join('\n')).not.toMatch(/_halab_\w+:|syntax error/);
       // Only after a cd that may have failed is the trash good enough.
-      const withTrash = /cd \S+; rm/.test(plain);
+      const withTrash = /cd \S+; (rm|find)/.test(plain);
       expectKept(usersFiles(twin.B, withTrash), withTrash);
     }
     const kept = usersFiles(machine.B, true);
@@ -121,11 +119,15 @@ test.for([...SEEDS, 651_165])(
   async (seed) => {
     const drawn = await drawCase(seed);
     const { box, lab, machine, inside } = openShell({ ...drawn, machineHas: seed % 3 ? 'parent' : drawn.machineHas });
-    const [full, mocks] = [join(box, 'full'), join(box, 'mocks')];
-    fs.cpSync(join(inside.HALAB_SCRIPTS, 'host'), join(full, 'host'), { recursive: true });
+    const [short, full, mocks] = ['short', 'full', 'mocks'].map((name) => join(box, name));
+    for (const scripts of [short, full]) {
+      fs.cpSync(join(inside.HALAB_SCRIPTS, 'host'), join(scripts, 'host'), { recursive: true });
+      fs.symlinkSync(join(inside.HALAB_SCRIPTS, 'run.cjs'), join(scripts, 'run.cjs'));
+      // The trash would take the files away from the mock of rm.
+      fs.appendFileSync(join(scripts, 'host/trash.bash'), 'function _halab_trash_rm { :; }\n');
+    }
     fs.appendFileSync(join(full, 'host/plain.bash'), 'function _halab_exec_if_plain { false; }\n');
     fs.appendFileSync(join(full, 'host/arguments.bash'), '_halab_add_sibling() { false; }\n');
-    fs.symlinkSync(join(inside.HALAB_SCRIPTS, 'run.cjs'), join(full, 'run.cjs'));
     for (const name of ['nn/current/VERSION', 'nn/current/edits', 'backup'])
       write(join(lab, 'm1', machine.P, name), '');
     write(join(lab, 'm1/etc/group'), '');
@@ -145,7 +147,7 @@ test.for([...SEEDS, 651_165])(
       );
     // Over ssh, a first run creates directories on the host.
     if (HALAB_REMOTE) outputOf(full);
-    const output = outputOf(inside.HALAB_SCRIPTS);
+    const output = outputOf(short);
     expect(output).toContain(inside.HALAB_ROOT);
     expect(output).toBe(outputOf(full));
   },

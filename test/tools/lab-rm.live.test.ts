@@ -1,4 +1,4 @@
-/** `rm -r` on the machine's files. host-paths.live.test.ts has generated cases. */
+/** `rm` and `find -delete` on the machine's files. host-paths.live.test.ts has generated cases. */
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
@@ -22,6 +22,16 @@ test.for([
   ['echo more >> old/file && rm -R -- old/*', `${TRASH}/file`],
   ['sed -i -e s/m/M/ old/file && rm -r old/file', `${TRASH}/file`],
   ['ln -s old link && rm -rf link/', `${TRASH}/file`],
+  ['cd old; cd missing 2> /dev/null; rm -f *', `${TRASH}/file`],
+  ['echo old/file | xargs rm', `${TRASH}/file`],
+  ["sh -c 'rm old/file'", `${TRASH}/file`],
+  ['find old -delete && test ! -e old', `${TRASH}/file`],
+  ['cd old && find -type f -name file -delete', `${TRASH}/file`],
+  [': > old/file; find old -empty -delete && test ! -e old', `${TRASH}/file`],
+  ['find old -name -delete -o -exec true -delete \\;', 'old/file', 0, /^$/],
+  ['find old -type d -delete', 'old/file', 1, /not empty/],
+  ['rm old', 'old/file', 1, /directory/],
+  ['sed -i -e s/m/M/ old/file && rm old/file', `${TRASH}/file`, 0, /^$/],
   ['echo n | rm -fri old', 'old/file', 0, /remove 'old'\? $/],
   ['rm -r --unknown old', 'old/file', 1, /unknown/],
   ['cd old && rm -rf . ..', 'old/file', 1, /'\.\.'/],
@@ -31,7 +41,7 @@ test.for([
   expect(found()).toEqual([place]);
 });
 
-test.for(['env -i PATH="$PATH"', 'touch .local &&', 'XDG_DATA_HOME=$HALAB_ROOT'])(
+test.for(['env -i PATH="$PATH"', 'XDG_DATA_HOME=/dev/null', 'XDG_DATA_HOME=$HALAB_ROOT'])(
   "after %s, the volume's trash replaces the user's",
   async (start) => {
     const { code, err } = await shell(`${start} rm -r old`);

@@ -1,5 +1,6 @@
 /** A lab without processes, on a machine with a home of its own whose remote clients only record their calls. */
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { EXIT_COMMANDS, SERVICE_COMMANDS } from '../../src/cluster/sandbox/system-links.js';
@@ -29,4 +30,11 @@ export function mockMachine({ writeFiles = copyMasters, host = 'm1' } = {}) {
       return lines;
     },
   };
+}
+
+/** A directory for files that a confined shell must not change. The temporary directories are writable there. */
+export function lastingDirectory() {
+  const directory = join(userInfo().homedir, '.cache');
+  mkdirSync(directory, { recursive: true });
+  return directory;
 }

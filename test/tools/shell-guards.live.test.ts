@@ -24,6 +24,8 @@ test.for([
   );
   put(join(home, 'indirect.sh'), '. ~/.profile; rm -f ~/notes\n');
   put(join(home, 'notes'));
+  // A shell creates halab's cache and the trash.
+  for (const name of ['.cache', '.local']) fs.mkdirSync(join(home, name), { recursive: true });
   const before = fs.readdirSync(home);
   const line = form.replace('LINE', `rm -f ~/notes; tail ~/notes; declare -p SEEN`);
   expect(await shell(line)).toEqual({ code: 0, out: 'declare -- SEEN="yes"\n', err: '' });

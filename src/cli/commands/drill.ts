@@ -36,6 +36,7 @@ import { commandEnv } from '../../tools/shared/embedding.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
 import { Exit, notice, print, printJson, table } from '../../tools/shared/terminal.js';
+import { applyConfinementOptions, type ConfinementOptions } from '../confinement-options.js';
 import { confirmDataLoss } from '../confirm-data-loss.js';
 import { interruptible } from '../interrupt.js';
 import { selectedLab } from '../selected-lab.js';
@@ -131,7 +132,7 @@ export async function newDrill(file: string): Promise<void> {
   print(`${file} was created. Run it with: ${repeatLine(file)}`);
 }
 
-export interface RunOptions extends PlaceOptions, ScriptOptions, RuntimeOptions, Json {
+export interface RunOptions extends PlaceOptions, ScriptOptions, ConfinementOptions, RuntimeOptions, Json {
   readonly sim?: boolean;
   readonly runs: string;
   readonly seed?: string;
@@ -144,6 +145,7 @@ export interface RunOptions extends PlaceOptions, ScriptOptions, RuntimeOptions,
 }
 
 export async function runDrillCommand(names: readonly string[], options: RunOptions): Promise<number> {
+  applyConfinementOptions(options);
   if (options.yes === true && options.existing !== true)
     throw new LabError('USAGE', '--yes applies only to an existing lab', { remedy: 'Add --existing, or omit --yes.' });
   const runtime = (['hadoop', 'zookeeper', 'kerberos'] as const).find((name) => options[name] !== undefined);

@@ -7,14 +7,16 @@ import { TextPage } from '../../report/text-page.js';
 import { outputStream } from '../../tools/shared/embedding.js';
 import { relayingQuestions } from '../../tools/shared/question.js';
 import { notice } from '../../tools/shared/terminal.js';
+import { applyConfinementOptions, type ConfinementOptions } from '../confinement-options.js';
 import { interruptible } from '../interrupt.js';
 import { textStyle } from '../text-output.js';
 
 export async function killActive(
   lab: Lab,
   rounds: Omit<KillActiveOptions, 'say' | 'onRecording'>,
-  { json }: SharedOptions,
+  { json, ...options }: SharedOptions & ConfinementOptions,
 ): Promise<Rounds> {
+  applyConfinementOptions(options);
   const recorded: string[] = [];
   const outcome = await interruptible(
     (signal) =>

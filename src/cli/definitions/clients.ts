@@ -45,6 +45,7 @@ export function addClientCommands(halab: HalabCommand): void {
     )
     .option('--one-address', 'For a new lab: put all hosts on 127.0.0.1')
     .scriptsOption()
+    .confinementOptions()
     .labOptions({ otherwise: 'book' })
     .example('halab shell m2', 'Open a shell on m2')
     .example('halab shell m1 -- jps', 'List the processes of m1')

@@ -213,6 +213,7 @@ function addDrillCommands(halab: HalabCommand): void {
     .option('--no-record', 'Do not record the run')
     .completes({ drills: ['drill', { words: ['all', 'clients', 'kerberos'] }, 'file'] })
     .scriptsOption()
+    .confinementOptions()
     .jsonOption()
     .labOptions({
       name: 'With --existing: lab to use',

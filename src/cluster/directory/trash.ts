@@ -29,6 +29,8 @@ interface Stored {
 
 /** Returns the file's new path. If it throws, nothing has been lost. */
 export function moveToTrash(path: string, labDir: string, env: NodeJS.ProcessEnv): string {
+  // This changes nothing, but fails before anything is copied if Landlock denies the removal.
+  fs.renameSync(path, path);
   const { target, isCopy } =
     orElse(() => storeForUser(path, labDir, env), undefined) ??
     // A container's file system cannot rename a directory of its image, so this may need a copy too.
@@ -38,13 +40,17 @@ export function moveToTrash(path: string, labDir: string, env: NodeJS.ProcessEnv
   return target;
 }
 
-function storeForUser(path: string, labDir: string, env: NodeJS.ProcessEnv): Stored | undefined {
-  const { HOME = '', XDG_DATA_HOME = '' } = env;
+/** Undefined without a home directory. */
+export function userTrash({ HOME = '', XDG_DATA_HOME = '' }: NodeJS.ProcessEnv): string | undefined {
   if (!isAbsolute(HOME) || !fs.existsSync(HOME)) return undefined;
+  if (process.platform === 'darwin') return join(HOME, '.Trash');
+  return join(isAbsolute(XDG_DATA_HOME) ? XDG_DATA_HOME : join(HOME, '.local/share'), 'Trash');
+}
+
+function storeForUser(path: string, labDir: string, env: NodeJS.ProcessEnv): Stored | undefined {
+  const trash = userTrash(env);
   const isMac = process.platform === 'darwin';
-  const data = isAbsolute(XDG_DATA_HOME) ? XDG_DATA_HOME : join(HOME, '.local/share');
-  const trash = isMac ? join(HOME, '.Trash') : join(data, 'Trash');
-  if ([labDir, path].some((each) => staysInside(each, trash))) return undefined;
+  if (trash === undefined || [labDir, path].some((each) => staysInside(each, trash))) return undefined;
   return store(path, (isMac ? finderSlot : desktopSlot)(trash, path), MAX_COPIED_BYTES);
 }
 
@@ -56,7 +62,8 @@ function volumeTrash(path: string): string {
   const [parent, uid] = [dirname(path), process.getuid?.() ?? 0];
   const trashIn = (directory: string): string => join(directory, `.Trash-${uid}`);
   const isUsable = (directory: string): boolean => {
-    fs.accessSync(directory, fs.constants.W_OK);
+    // access(2) does not know what Landlock denies.
+    fs.rmdirSync(fs.mkdtempSync(join(directory, '.halab-')));
     const trash = fs.lstatSync(trashIn(directory), { throwIfNoEntry: false });
     const isOwn = trash === undefined || (trash.isDirectory() && trash.uid === uid);
     return isOwn && trashIn(directory) !== path && fs.statSync(directory).dev === fs.statSync(parent).dev;

@@ -2,10 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { LIMITS } from '../../base/limits.js';
-import { orElse } from '../../base/or-else.js';
 import { printableLine } from '../../base/printable.js';
 import { table } from '../../base/table.js';
-import { isOccupied } from '../directory/ownership.js';
 import { unlessInvalid } from '../host-conf/describe-host.js';
 import { describeFiles } from '../plan/draft.js';
 import type { Lab } from '../plan/plan.js';
@@ -36,27 +34,15 @@ export function pathsText(dir: string, host: string, { storage, aliases, mounted
   ].join('\n');
 }
 
-export function machineDataWarning({ storage, mounted }: PathTable): string | undefined {
-  const paths = new Set([...storage, ...mounted.map(({ source }) => source)]);
-  const [first, ...others] = [...paths].filter((path) => orElse(() => isOccupied(`${path}/`), false));
-  if (first === undefined) return undefined;
-  const more = others.length === 0 ? '' : `\n  and in ${others.map(printableLine).join(', ')}`;
-  return (
-    `this machine has its own data in ${printableLine(first)}${more}.\n` +
-    '  Redirections (>) and interpreters such as Python would reach it.\n' +
-    '  Put $HALAB_ROOT before the paths that they use.'
-  );
-}
-
-/** The same for a lab whose files have not been read. It also refreshes the hosts' tables, if those files load. */
-export async function entryWarning(lab: Lab): Promise<string | undefined> {
+/** Refreshes the hosts' tables for a lab whose files have not been read, if those files load. */
+export async function refreshPaths(lab: Lab): Promise<void> {
   const { dir, plan, env } = lab;
-  if (plan.byHand) return machineDataWarning(await refreshPathTables(lab));
+  if (plan.byHand) return void (await refreshPathTables(lab));
   const overrides = { profile: plan.profile, scripts: labScripts(dir), env, isKerberized: plan.kerberos !== undefined };
   const described = await describeFiles(plan.source, { ...overrides, selected: selectionOf(plan) }).catch(
     unlessInvalid,
   );
-  return described && machineDataWarning(await refreshPathTables(lab, described));
+  if (described) await refreshPathTables(lab, described);
 }
 
 const NAMED_AT_ENTRY = 5;

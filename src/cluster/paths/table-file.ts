@@ -1,6 +1,6 @@
 /**
- * Stores each host's table of paths as the variables that lab/host/paths.bash reads. The file begins with two comments
- * that have its storage and its shared directories as JSON. Release 0.7.0 wrote only the first.
+ * Stores each host's table of paths as the variables that lab/host/paths.bash reads. The file begins with comments
+ * that have its storage, shared directories, mounted storage and ports as JSON. Earlier releases wrote fewer of them.
  */
 import { mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -18,8 +18,9 @@ import { outermost, pathTable, type PathTable } from './table.js';
 
 const FILE_NAME = 'paths.bash';
 
-function tableText(lab: Lab, host: PlannedHost, { storage, aliases, mounted, shared }: PathTable): string {
-  const spared = [...storage, ...mounted.map(({ source }) => source)];
+function tableText(lab: Lab, host: PlannedHost, { storage, aliases, mounted, shared, ports }: PathTable): string {
+  const sources = mounted.map(({ source }) => source);
+  const spared = [...storage, ...sources];
   const home = hostHome(lab.dir, host.name);
   const variables: Record<string, string | readonly string[]> = {
     home,
@@ -43,28 +44,48 @@ function tableText(lab: Lab, host: PlannedHost, { storage, aliases, mounted, sha
     ([name, value]) =>
       `_halab_${name}=${typeof value === 'string' ? shellWord(value) : `(${value.map(shellWord).join(' ')})`}\n`,
   );
-  return `# ${JSON.stringify(storage)}\n# ${JSON.stringify(shared)}\n${lines.join('')}`;
+  const comments = [storage, shared, sources, ports].map((list) => `# ${JSON.stringify(list)}\n`);
+  return [...comments, ...lines].join('');
 }
 
 const firstHome = ({ dir, plan }: Lab): string => hostHome(dir, plan.hosts[0]?.name ?? '');
 
+const COMMENTS = ['storage', 'shared', 'sources', 'ports'] as const;
+type Stored = Readonly<Record<'storage' | 'shared' | 'sources', readonly string[]> & { ports: readonly number[] }>;
+
 /** From the files of all hosts, including those that the plan no longer has. */
-function stored(lab: Lab, field: 'storage' | 'shared'): readonly string[] {
+function stored(lab: Lab): Stored {
   const homes = dirname(firstHome(lab));
-  return orElse(() => readdirSync(homes), []).flatMap((host) =>
-    orElse(() => {
-      const [storage = '', shared = ''] = readFileSync(join(homes, host, FILE_NAME), 'utf8').split('\n', 2);
-      return (JSON.parse({ storage, shared }[field].slice(1)) as string[]).filter((path) => /^\/./.test(path));
-    }, []),
+  const files = orElse(() => readdirSync(homes), []).map((host) =>
+    orElse(() => readFileSync(join(homes, host, FILE_NAME), 'utf8').split('\n', COMMENTS.length), []),
   );
+  const listed = (field: keyof Stored): readonly unknown[] => [
+    ...new Set(files.flatMap((lines) => orElse(() => JSON.parse(lines[COMMENTS.indexOf(field)]?.slice(1) ?? ''), []))),
+  ];
+  const paths = (field: keyof Stored): readonly string[] =>
+    listed(field)
+      .map(String)
+      .filter((path) => /^\/./.test(path));
+  return {
+    storage: paths('storage'),
+    shared: paths('shared'),
+    sources: paths('sources'),
+    ports: listed('ports').map(Number),
+  };
+}
+
+/** The machine's paths that the lab's files name as storage, and their ports, as of the last refresh. */
+export function storedForConfinement(lab: Lab): Pick<Stored, 'storage' | 'ports'> {
+  const { storage, sources, ports } = stored(lab);
+  return { storage: [...storage, ...sources], ports };
 }
 
 /** It only adds storage: an open shell may have resolved the files in another environment, or before an edit. */
 export async function refreshPathTables(lab: Lab, described?: Described): Promise<PathTable> {
-  const resolved = await pathTable(lab, described, stored(lab, 'shared'));
+  const resolved = await pathTable(lab, described, stored(lab).shared);
   const merged = (): PathTable => ({
     ...resolved,
-    storage: outermost([...resolved.storage, ...stored(lab, 'storage')]),
+    storage: outermost([...resolved.storage, ...stored(lab).storage]),
   });
   if (outdatedFiles(lab, merged()).length > 0)
     underShortLock(join(firstHome(lab), FILE_NAME), () => writePathTables(lab, merged()));

@@ -2,6 +2,7 @@
 import { homedir, tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { mappedServices } from '../../base/cluster-map.js';
+import { isWildcard } from '../../base/host-port.js';
 import { orElse } from '../../base/or-else.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import { directoriesOf, STORAGE_KEYS, storageKeyOf, type StorageKey } from '../../config/hadoop/storage-keys.js';
@@ -12,7 +13,7 @@ import { describeHost } from '../host-conf/describe-host.js';
 import { sourcesOf } from '../host-conf/versions.js';
 import type { Described } from '../plan/draft.js';
 import { withHadoopEnv } from '../plan/hadoop-env.js';
-import { envOf, rolesOfPlan, type Lab } from '../plan/plan.js';
+import { envOf, findHost, rolesOfPlan, type Lab } from '../plan/plan.js';
 import type { MountedStorage } from './mounted-storage.js';
 import { parentsOf } from './parents.js';
 
@@ -31,6 +32,8 @@ export interface PathTable {
   readonly mounted: readonly MountedStorage[];
   /** The user's home and the temporary directories. They and their parents are never a host's. */
   readonly shared: readonly string[];
+  /** The ports that the files give to the lab's hosts. */
+  readonly ports: readonly number[];
 }
 
 export const HOME_DIRECTORIES = {
@@ -129,6 +132,24 @@ async function aliasesOf(lab: Lab, { hadoopDir, zooFiles }: Source): Promise<rea
   ];
 }
 
+/** The plan lacks these: the HTTPS ports of Hadoop's daemons, and ZooKeeper's AdminServer and metrics. */
+const DEFAULT_PORTS = [9871, 8481, 9865, 8080, 7000];
+
+function portsIn({ plan }: Lab, { confs, zoos }: Naming): readonly number[] {
+  const isOfLab = (name: string): boolean => isWildcard(name) || name === 'localhost' || !!findHost(plan, name);
+  const portsOf = (key: string, value: string): readonly string[] =>
+    /^(\w*Port|\w+\.\w+Port|dfs\.ha\.zkfc\.port.*)$/.test(key) && /^\d+$/.test(value)
+      ? [value]
+      : [...value.matchAll(/([\w.-]+):([\d:]+)/g)].flatMap(([, name = '', ports = '']) =>
+          isOfLab(name) ? ports.split(':').filter(Boolean) : [],
+        );
+  const configured = [
+    ...confs.flatMap((conf) => [...conf.settings()].flatMap(([key, value]) => portsOf(key, value))),
+    ...zoos.flatMap(({ properties }) => [...properties].flatMap(([key, { value }]) => portsOf(key, value))),
+  ];
+  return [...DEFAULT_PORTS, ...configured.map(Number).filter((port) => port < 2 ** 16)];
+}
+
 /** The directories that no other one contains. */
 export const outermost = (paths: readonly string[]): readonly string[] =>
   [...new Set(paths)].filter((path) => !parentsOf(path).some((parent) => paths.includes(parent))).sort();
@@ -159,5 +180,6 @@ export async function pathTable(
       ({ path }) => isOutside(path) && !shared.some((each) => isWithin(path, each)),
     ),
     shared,
+    ports: [...new Set(namings.flatMap((each) => portsIn(lab, each)))].sort((a, b) => a - b),
   };
 }

@@ -19,7 +19,7 @@ export function isEphemeral(port: number, [first, last]: readonly [number, numbe
   return port >= first && port <= last;
 }
 
-function ephemeralRange(): readonly [number, number] {
+export function ephemeralRange(): readonly [number, number] {
   try {
     const [, first, last] = /(\d+)\s+(\d+)/.exec(readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8')) ?? [];
     return first === undefined ? IANA_RANGE : [Number(first), Number(last)];

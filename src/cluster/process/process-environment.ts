@@ -1,5 +1,6 @@
 /** Reads the variables that tie a process to a lab from its environment: from /proc on Linux, elsewhere from `ps`. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { inspect } from './inspector.js';
 import { machinePs } from './processes.js';
 
 const NAMES = [
@@ -21,24 +22,36 @@ const onLinux = process.platform === 'linux';
 
 /** Undefined if the process is gone, is another user's, or is in no lab. */
 export function labEnvironmentOf(pid: number): LabVariables | undefined {
-  return onLinux ? fromProc(pid) : fromPs(['-p', String(pid)]).get(pid);
+  return onLinux ? labEnvironments([pid]).get(pid) : fromPs(['-p', String(pid)]).get(pid);
 }
 
 /** This user's processes that have HALAB_DIR, by pid. A caller that knows the `candidates` saves a search. */
 export function labEnvironments(candidates?: readonly number[]): ReadonlyMap<number, LabVariables> {
   if (!onLinux) return fromPs(['-U', String(process.getuid?.())]);
   const pids = candidates ?? readdirSync('/proc').flatMap((name) => (/^\d+$/.test(name) ? [Number(name)] : []));
+  const entries = inspectedEntries(pids);
   return new Map(
     pids.flatMap((pid) => {
-      const env = fromProc(pid);
+      const env = fromProc(pid, entries);
       return env === undefined ? [] : [[pid, env] as const];
     }),
   );
 }
 
-function fromProc(pid: number): LabVariables | undefined {
+/** In a confined shell, the lab's entries in the environments of these processes. */
+function inspectedEntries(pids: readonly number[]): ReadonlyMap<number, readonly string[]> | undefined {
+  const files = pids.map((pid) => `/proc/${pid}/environ`);
+  const found = inspect('grep', ['-azHsE', `^(${NAMES.join('|')})=`, ...files]);
+  const entries = new Map<number, string[]>();
+  for (const [, pid, entry = ''] of found?.stdout.matchAll(/\/proc\/(\d+)\/environ:([^\0]*)/g) ?? [])
+    entries.set(Number(pid), [...(entries.get(Number(pid)) ?? []), entry]);
+  return found && entries;
+}
+
+function fromProc(pid: number, inspected: ReturnType<typeof inspectedEntries>): LabVariables | undefined {
   try {
-    const env = variablesIn(readFileSync(`/proc/${pid}/environ`, 'utf8').match(LAB_ENTRY) ?? []);
+    const entries = inspected ? inspected.get(pid) : readFileSync(`/proc/${pid}/environ`, 'utf8').match(LAB_ENTRY);
+    const env = variablesIn(entries ?? []);
     // Root can read the environment of every user.
     return env !== undefined && statSync(`/proc/${pid}`).uid === process.getuid?.() ? env : undefined;
   } catch {

@@ -4,6 +4,7 @@ import { closeSync, mkdirSync, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { LabError } from '../../base/errors.js';
+import { holdInspector } from './inspector.js';
 
 interface Detached {
   readonly pid: number;
@@ -19,8 +20,10 @@ export function spawnDetached(
 ): Detached {
   mkdirSync(dirname(log), { recursive: true });
   const output = openSync(log, 'a');
+  // A ZKFC that a confined shell has started needs its inspector to fence.
+  const held = [holdInspector(env.HALAB_INSPECTOR) ?? []].flat();
   try {
-    const child = spawn(executable, args, { detached: true, stdio: [stdin, output, output], env, cwd: '/' });
+    const child = spawn(executable, args, { detached: true, stdio: [stdin, output, output, ...held], env, cwd: '/' });
     // A failed spawn shows in the pid. Its error event would be unhandled.
     child.on('error', () => {}).unref();
     if (child.pid === undefined)
@@ -29,6 +32,6 @@ export function spawnDetached(
       });
     return { pid: child.pid, stdin: (child.stdin as Socket | null)?.on('error', () => {}).unref() };
   } finally {
-    closeSync(output);
+    for (const fd of [output, ...held]) closeSync(fd);
   }
 }

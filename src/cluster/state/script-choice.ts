@@ -78,10 +78,10 @@ export function permits(choice: ScriptChoice | undefined, script: UserScript): b
   return choice?.mode === 'run' && (choice.decidedBy === 'flag' || choice.announced.includes(scriptKey(script)));
 }
 
-/** Whether the user has agreed, by `--scripts run` or by an answer, that at least one command may leave the lab. */
+/** Whether the user has agreed, by `--scripts run` or by an answer, that a command or a fence may leave the lab. */
 export function hasConsentToLeave(choice: ScriptChoice | undefined): boolean {
   if (choice?.mode !== 'run') return false;
-  return choice.decidedBy === 'flag' || choice.announced.some((key) => key.startsWith('ssh '));
+  return choice.decidedBy === 'flag' || choice.announced.some((key) => /^(ssh|fence) /.test(key));
 }
 
 /** Allows what the lab's stored decision covers. */

@@ -10,6 +10,7 @@
  *              m1/.commands-*: the links at the front of a shell's PATH, for all hosts
  *              m1/paths.bash: the host's table of paths, from which only a wipe removes a storage directory
  *              m1/.conf: the records of what the lab has copied into the host's configuration directories
+ *              .tmp: temporary files of confined shells
  *              .by-hand: present if the hosts' own files define the cluster
  *              m1/jvm/nn1: the configuration and start script of a role that is one of Apache's daemons
  *   logs/      nn1.log …        pids/  nn1.pid, nn1.gate …        events/  nn1.ndjson …
@@ -134,6 +135,7 @@ export const startedSettingsFile = (dir: string, host: string, kind: string): st
 /** The myid file that the lab last wrote for a server (first-use.ts). */
 export const myIdRecordFile = (dir: string, host: string, id: string): string =>
   join(hostHome(dir, host), '.conf', `myid-${component(id)}.json`);
+export const temporaryDir = (dir: string): string => join(dir, NAMES.homes, '.tmp');
 export const byHandFile = (dir: string): string => join(dir, NAMES.homes, '.by-hand');
 /** Whether the plan has `byHand`, for a process that knows only the lab's directory. */
 export const isByHand = (dir: string | undefined): dir is string => !!dir && existsSync(byHandFile(dir));
@@ -209,6 +211,11 @@ export function stateHome(env: NodeJS.ProcessEnv = process.env): string {
     base !== undefined && base.startsWith('/') ? base : join(env['HOME'] || homedir(), '.local', 'state'),
     'halab',
   );
+}
+
+/** `$XDG_CACHE_HOME/halab`, by default `~/.cache/halab`. */
+export function cacheHome({ XDG_CACHE_HOME: base = '', HOME }: NodeJS.ProcessEnv): string {
+  return join(base.startsWith('/') ? base : join(HOME || homedir(), '.cache'), 'halab');
 }
 
 /**

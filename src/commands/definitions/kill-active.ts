@@ -20,6 +20,7 @@ export function addKillActiveCommand(halab: HalabCommand): void {
     )
     .option('--with <command>', 'Run your own script or bash line in place of the kill')
     .option('--on <host>', 'Where --with runs: a host, an alias or client (default: active)')
+    .confinementOptions()
     .option('--verbose', 'Also print the explanation and the steps')
     .option('--rounds <n>', 'Number of rounds', '1')
     .option('--timeout <seconds>', 'Time limit for becoming ready, for --with, and for a failover', '120')

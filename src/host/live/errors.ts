@@ -101,6 +101,11 @@ export function streamError(error: unknown, endpoint: Endpoint): LabError {
   const code = systemCode(error);
   const make = (ours: LabErrorCode, what: string): LabError =>
     new LabError(ours, `${where}: ${what}`, { data: { ...endpoint, system: code }, cause: error });
+  if (code === 'EACCES' && process.env.HALAB_TCP_CONFINED)
+    return make(
+      'OUTSIDE_LAB',
+      'the lab did not have this port when the shell opened. Open a new one, or add --scripts run',
+    );
   switch (code) {
     case 'ECONNREFUSED':
       return make('CONNECT_REFUSED', 'connection refused');

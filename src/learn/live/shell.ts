@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline';
 import { LabError } from '../../base/errors.js';
 import { shellWord } from '../../base/shell-word.js';
 import { envOf, type Lab } from '../../cluster/plan/plan.js';
+import { confinedLaunch } from '../../cluster/confinement/launch.js';
 import { shellEnvironment } from '../../cluster/process/environment.js';
 import { TASK_MARK } from '../../cluster/process/strays.js';
 import { hostHome, hostRoot } from '../../cluster/state/state-dir.js';
@@ -34,10 +35,14 @@ export async function runShell(
   signal: AbortSignal | undefined,
 ): Promise<void> {
   for (const { name } of lab.plan.hosts) writeHostVariables(lab, name);
-  const bash = spawn('bash', ['--rcfile', join(packageRoot, 'lab', 'lesson.bash'), '-i'], {
+  const rcFile = join(packageRoot, 'lab', 'lesson.bash');
+  // The mark makes the shell, and everything started from it, stop with the lab.
+  const env = { ...shellEnvironment(lab, FIRST_HOST), ...variables, ...TASK_MARK, HALAB_LESSON_CHANNEL: '1' };
+  const launch = confinedLaunch(lab, ['bash', '--rcfile', rcFile, '-i'], env);
+  const [file = '', ...args] = launch.argv;
+  const bash = spawn(file, args, {
     cwd: hostRoot(lab.dir, FIRST_HOST),
-    // The mark makes the shell, and everything started from it, stop with the lab.
-    env: { ...shellEnvironment(lab, FIRST_HOST), ...variables, ...TASK_MARK },
+    env: launch.env,
     stdio: ['inherit', 'inherit', 'inherit', 'pipe'],
     killSignal: 'SIGHUP',
     signal,
@@ -69,7 +74,7 @@ export async function runShell(
       if (bash.pid !== undefined) return resolve(undefined);
       reject(new LabError('SHELL_FAILED', `Cannot run bash: ${cause.message}`, { remedy: 'Install bash.', cause }));
     });
-  });
+  }).finally(launch.release);
   waiting.abort();
   channel.destroy();
   await answered;

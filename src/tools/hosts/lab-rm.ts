@@ -1,11 +1,12 @@
-/** `rm -r` in a lab shell. What the machine had before that shell began goes to the trash, and rm gets the rest. */
+/** `rm` and `find -delete` in a lab shell. What the machine had before that shell began goes to the trash, and rm gets the rest. */
 import { spawnSync } from 'node:child_process';
 import { lstatSync, readdirSync, readSync, realpathSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { messageOf } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
 import { printableLine } from '../../base/printable.js';
 import { shellWord } from '../../base/shell-word.js';
+import { explainDenial } from '../../cluster/confinement/denials.js';
 import { staysInside } from '../../cluster/directory/ownership.js';
 import { recordOutside } from '../../cluster/state/outside-record.js';
 import { notice, print } from '../shared/terminal.js';
@@ -28,8 +29,9 @@ function remove(file: string, options: readonly string[], operands: readonly str
   const { isRecursive, isVerbose, asks } = modeOf(options);
   const isOfMachine = (path: string): boolean => !staysInside(dir, dirname(path));
   const wouldBeRemoved = (path: string): boolean => isRecursive || !lstatSync(path).isDirectory();
+  const sinceMs = Number(since) || Infinity;
   const goesToTrash = (path: string): boolean =>
-    isOfMachine(path) && wouldBeRemoved(path) && mayHaveExisted(path, Number(since) || Infinity);
+    isOfMachine(path) && wouldBeRemoved(path) && mayHaveExisted(path, sinceMs);
   if (operands.some((word) => word.includes('\ufffd'))) {
     notice('rm: refused, because a name is not valid UTF-8. Remove its directory, or use another shell.');
     return 1;
@@ -45,11 +47,17 @@ function remove(file: string, options: readonly string[], operands: readonly str
       const paths = removedBy(word);
       if (!paths.some(goesToTrash)) rest.push(word);
       else if (!asks || confirms(word)) {
-        for (const path of paths) moved.set(path, moveToTrash(path, dir, process.env));
+        for (const path of paths) {
+          // A plain rm of a new file is usually a script's own cleanup, and is not reported.
+          const isReported = isRecursive || hasOlder(path, sinceMs);
+          const target = moveToTrash(path, dir, process.env);
+          if (isReported) moved.set(path, target);
+        }
         if (isVerbose) print(`removed '${word}'`);
       }
     } catch (error) {
-      notice(printableLine(`rm: cannot move '${word}' to the trash, so it is kept: ${messageOf(error)}`));
+      const denial = denialOfRemoval(word, error);
+      notice(denial ?? printableLine(`rm: cannot move '${word}' to the trash, so it is kept: ${messageOf(error)}`));
       code = 1;
     }
   }
@@ -58,6 +66,12 @@ function remove(file: string, options: readonly string[], operands: readonly str
     recordOutside(dir, `rm ${movedText(moved)}`, 'trashed');
   }
   return (rest.length > 0 ? rm(rest) : 0) || code;
+}
+
+function denialOfRemoval(word: string, error: unknown): string | undefined {
+  if ((error as NodeJS.ErrnoException).code !== 'EACCES') return undefined;
+  const denial = explainDenial(process.env, [resolve(word)], 'remove');
+  return denial && `${printableLine(`rm: cannot remove '${word}': Permission denied`)}\n${denial}`;
 }
 
 /** rm accepts any prefix of a long option, such as `--rec`. */

@@ -9,6 +9,7 @@ import { connect, type AddressInfo, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { orElse } from '../../base/or-else.js';
+import { PROXY_PORT } from '../../cluster/confinement/ports.js';
 import { labGuard } from '../../cluster/state/other-users.js';
 import { exitCodeOfChild } from '../../host/live/exec.js';
 import { onHost } from '../shared/on-host.js';
@@ -23,16 +24,20 @@ export async function main(argv: readonly string[]): Promise<void> {
 
 async function wget(argv: readonly string[]): Promise<number> {
   const routes = routesIn(readFileSync(join(process.env.CURL_HOME ?? '', '.curlrc'), 'utf8'));
-  const proxy = proxyTo(routes).listen(0, LOOPBACK).unref();
+  // A confined shell can connect to no port that the kernel chooses, so each wget has its own address instead.
+  const { pid, env } = process;
+  const own = [127, 128 + (pid >> 16), (pid >> 8) & 255, pid & 255].join('.');
+  const [host, wanted] = env.HALAB_TCP_CONFINED ? [own, PROXY_PORT] : [LOOPBACK, 0];
+  const proxy = proxyTo(routes).listen(wanted, host).unref();
   await once(proxy, 'listening');
   const { port } = proxy.address() as AddressInfo;
   // The proxy connects to the lab as this user.
   const guard = labGuard(process.env.HALAB_DIR ?? '', () => {});
-  guard.watch({ host: LOOPBACK, port });
+  guard.watch({ host, port });
   proxy.on('connection', (socket: Socket) => guard.admitsSocket(socket) || socket.resetAndDestroy());
   const file = inputFileOf(argv);
   const list = file === '-' ? readFileSync(0, 'utf8') : file ? textOf(onHost(file)) : '';
-  const address = `http://${LOOPBACK}:${port}`;
+  const address = `http://${host}:${port}`;
   const words = wgetWords(argv, routes, address, list.match(/\S+/g) ?? []) ?? argv;
   const { execa } = await import('execa');
   const stdin = file === '-' ? Buffer.from(list) : 'inherit';

@@ -5,7 +5,9 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { hasCode, LabError, messageOf } from '../../base/errors.js';
+import { confinedEnvironment, confinementOf, confineSelf } from '../../cluster/confinement/confinement.js';
 import { commandsDir, shellEnvironment } from '../../cluster/process/environment.js';
+import { startInspector } from '../../cluster/process/inspector.js';
 import { labExists, openLab, type Lab, type OpenedLab } from '../../cluster/lab.js';
 import { openOrMakeLab } from '../../cluster/open-or-make.js';
 import { hostOf } from '../../cluster/plan/plan.js';
@@ -17,7 +19,7 @@ import type { PlaceOptions } from '../shared/place-options.js';
 import { terminalEnvironment } from '../shared/question.js';
 import { consentOf, type ScriptOptions } from '../shared/script-consent.js';
 import { notice, print } from '../shared/terminal.js';
-import { leftOutWarning, machineDataWarning, pathsText } from '../../cluster/paths/report.js';
+import { leftOutWarning, pathsText } from '../../cluster/paths/report.js';
 import { runAttached } from './attached.js';
 
 export interface ShellOptions extends PlaceOptions, ScriptOptions {
@@ -35,6 +37,8 @@ export interface ShellOptions extends PlaceOptions, ScriptOptions {
   readonly isLogin?: boolean;
   /** Commands that an interactive shell runs before its first prompt. */
   readonly setup?: string | undefined;
+  /** Confines this process and the shell. A shell that ssh opens has its caller's confinement. */
+  readonly confines?: boolean;
 }
 
 /** Resolves with the shell's (or the command's) exit code. */
@@ -53,27 +57,35 @@ export async function shell(
   const host = hostOf(lab.plan, hostName ?? lab.plan.hosts[0]!.name);
   if (options.paths && paths) print(pathsText(lab.dir, host.name, paths));
   const blankHome = lab.plan.byHand?.home;
-  if (!options.isRemote && blankHome === undefined)
-    for (const warning of [
-      paths && machineDataWarning(paths),
-      leftOutWarning(lab, options.paths ? Infinity : undefined),
-    ])
-      if (warning !== undefined) notice(`halab: warning: ${warning}`);
+  const warning = options.isRemote ? undefined : leftOutWarning(lab, options.paths ? Infinity : undefined);
+  if (warning !== undefined) notice(`halab: warning: ${warning}`);
   if (options.paths) return 0;
+  const isInteractive = options.command === undefined && command.length === 0;
   const env = {
     ...shellEnvironment(lab, host.name, options.isRemote || options.isLogin),
     ...(options.isRemote && { HALAB_REMOTE: host.name }),
     ...(options.isLogin && { HALAB_LOGIN: '1' }),
     ...terminalEnvironment(),
+    ...(options.confines && confine(lab, isInteractive)),
+  };
+  const explained = async (code: number, text: string): Promise<number> => {
+    if (code === 0 || !options.confines) return code;
+    const { explainCode } = await import('../../cluster/confinement/denials.js');
+    const denial = explainCode(env, text, options.command !== undefined);
+    if (denial !== undefined) notice(denial);
+    return code;
   };
   if (options.command !== undefined) {
     const isPlain = blankHome === undefined || !/[<>]/.test(options.command);
     const line = isPlain ? options.command : (await import('./redirections.js')).withHostRedirections(options.command);
-    return runIn('bash', ['-c', line], env);
+    return explained(await runIn('bash', ['-c', line], env), line);
   }
   if (command.length > 0) {
     const [name = '', ...args] = command;
-    return isWrapped(name, env) ? runIn('bash', ['-c', '"$0" "$@"', name, ...args], env) : runIn(name, args, env);
+    const running = isWrapped(name, env)
+      ? runIn('bash', ['-c', '"$0" "$@"', name, ...args], env)
+      : runIn(name, args, env);
+    return explained(await running, command.join(' '));
   }
   if (made)
     notice(
@@ -82,6 +94,15 @@ export async function shell(
     );
   if (blankHome !== undefined) process.chdir(homeOn(lab, host.name, blankHome));
   return runIn('bash', ['--rcfile', rcFile(lab), '-i'], { ...env, HALAB_SETUP: options.setup ?? '' });
+}
+
+/** Returns the variables for the confined programs. */
+function confine(lab: Lab, isInteractive: boolean): NodeJS.ProcessEnv {
+  const confinement = confinementOf(lab, { isInteractive });
+  if (confinement === undefined) return {};
+  const { env } = startInspector(lab.dir, process.env);
+  confineSelf(confinement);
+  return { ...env, ...confinedEnvironment(lab, confinement) };
 }
 
 /** The home directory of a blank host, which the user may have deleted. */
@@ -122,7 +143,8 @@ function rcFile(lab: Lab): string {
   const path = shellFile(lab.dir);
   const start =
     lab.plan.byHand?.home === undefined
-      ? '[ -f ~/.bashrc ] && . ~/.bashrc\n. "$BASH_ENV"\n'
+      ? '[ -f ~/.bashrc ] && . ~/.bashrc\n. "$BASH_ENV"\n' +
+        '[ -z "${HALAB_WRITABLE-}" ] || HISTFILE=$HALAB_DIR/homes/$HALAB_HOST/history\n'
       : '. "$BASH_ENV"\nfor _halab_file in /etc/profile ~/.bash_profile ~/.bashrc; do\n' +
         '  [ ! -f "$_halab_file" ] || . "$_halab_file"\ndone\n';
   writeFileSync(

@@ -5,7 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { saveScriptChoice } from '../../../src/cluster/state/script-choice.js';
 import { root } from '../../cluster/lab-fixture.js';
 import { put } from '../../cluster/sandbox-fixture.js';
 
@@ -46,8 +47,8 @@ function installStandIns(directory: string, interpreter?: string): void {
     else put(join(directory, name), `#!${interpreter}\necho "$0 $*" >> "$CALLS"\n`, 0o755);
 }
 
-export function buildMachine() {
-  const box = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'halab-scripts-')));
+export function buildMachine(parent = tmpdir()) {
+  const box = fs.realpathSync(fs.mkdtempSync(join(parent, 'halab-scripts-')));
   const [conf, lab, home, work, tools] = ['conf', 'the lab', 'home', 'work', 'tools'].map((name) => join(box, name));
   const variables = {
     HOME: home,
@@ -55,8 +56,10 @@ export function buildMachine() {
     LANG: 'C.UTF-8',
     XDG_STATE_HOME: join(box, 'state'),
     DOCKER_HOST: `unix://${box}/absent`,
-    CALLS: join(box, 'calls'),
+    // A stand-in must be able to record its call in a confined shell.
+    CALLS: join(tmpdir(), `${basename(box)}-calls`),
     TOOLS: tools,
+    WORK: work,
     NODE: process.execPath,
     STORAGE: join(box, 'data/hdfs/namenode'),
   };
@@ -75,9 +78,9 @@ export function buildMachine() {
     fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replaceAll('/root/', `${box}/data/`));
 
   /** A new session has no terminal, so halab asks no question and an interactive bash reads the input. */
-  function spawn([file, ...args]: readonly string[], env: Environment, input?: string): Outcome {
+  function spawn([file, ...args]: readonly string[], env: Environment, input?: string, cwd = work): Outcome {
     fs.writeFileSync(variables.CALLS, '');
-    const options = { env, input, cwd: work, detached: true, timeout: 120_000, maxBuffer: 2 ** 28 };
+    const options = { env, input, cwd, detached: true, timeout: 120_000, maxBuffer: 2 ** 28 };
     const stdio = [input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'] as ['pipe', 'pipe', 'pipe'];
     const { status, signal, stdout, stderr, error } = spawnSync(file, args, { ...options, stdio, encoding: 'utf8' });
     if (stdout === null) throw error;
@@ -93,13 +96,19 @@ export function buildMachine() {
   return {
     ...{ box, lab, home, work, variables },
     /** Runs `s.sh` in a working directory that has only these files, after `prepare` has added its own. */
-    run(where: 'lab' | 'plain bash', start: string, files: Files, prepare = () => {}): Outcome {
+    run(where: 'lab' | 'plain bash', start: string, files: Files, prepare = () => {}, cwd = work): Outcome {
       for (const path of [work, join(box, 'data')]) fs.rmSync(path, { recursive: true, force: true });
       for (const [name, text] of Object.entries(files)) put(join(work, name), text, 0o755);
       prepare();
       const { plain, opens, input } = STARTS[start](files['s.sh']);
-      if (where === 'plain bash') return spawn(plain, variables, input);
-      return opens === undefined ? spawn(plain, inside) : spawn([...shell, ...opens], variables, input);
+      if (where === 'plain bash') return spawn(plain, variables, input, cwd);
+      return opens === undefined ? spawn(plain, inside) : spawn([...shell, ...opens], variables, input, cwd);
+    },
+    withConsent<T>(work: () => T): T {
+      saveScriptChoice(lab, { mode: 'run', decidedBy: 'flag', announced: [] });
+      const result = work();
+      fs.rmSync(join(lab, 'scripts.json'));
+      return result;
     },
     remove: () => fs.rmSync(box, { recursive: true }),
   };

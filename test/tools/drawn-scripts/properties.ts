@@ -24,7 +24,7 @@ const callsWith = (words: string, { calls, stdout }: Outcome): string[] => [
   ...linesOf(stdout).filter((line) => line.includes(words)),
 ];
 
-/** Such a command runs after a warning, and the program is the one that plain bash finds. */
+/** Such a command is stubbed unless it only reads. With consent it runs after a warning, and the program is the one that plain bash finds. */
 function checkOutside(machine: Machine, drawn: PathCase): Failure | undefined {
   const name = `other${++names}`;
   const files = filesOfPathCase(drawn, name, machine);
@@ -32,8 +32,13 @@ function checkOutside(machine: Machine, drawn: PathCase): Failure | undefined {
   if (callsWith(name, plain).length !== 1) return { kind: 'invalid script', detail: summary(plain) };
   const programOf = ({ calls }: Outcome): string => calls[0]?.replace(/.*\/home\/(\S*) .*/, '$1') ?? 'a binary';
 
+  const unasked = machine.run('lab', drawn.start, files);
+  const reached = callsWith(name, unasked).length > 0;
+  if (reached !== drawn.command.startsWith('kubectl get'))
+    return { kind: reached ? 'a call without consent' : 'a read did not run', detail: summary(unasked) };
+
   for (const run of drawn.start.startsWith('halab shell') ? ['first', 'second'] : ['first']) {
-    const outcome = machine.run('lab', drawn.start, files);
+    const outcome = machine.withConsent(() => machine.run('lab', drawn.start, files));
     const calls = callsWith(name, outcome);
     const warnings = linesOf(outcome.stderr).filter((line) => line.includes(name) && /runs on this machine/.test(line));
     const detail = `${run} run: ${summary(outcome)}\nplain bash: ${summary(plain)}`;

@@ -15,7 +15,16 @@ export const startScriptOf = (lab: Lab, { host, id }: PlannedRole): string =>
   join(jvmDir(lab.dir, host, id), START_SCRIPT);
 
 /** Everything else stays out, above all JAVA_TOOL_OPTIONS, CLASSPATH and the variables of a real installation. */
-const INHERITED = ['HOME', 'USER', 'LOGNAME', 'TZ', 'XDG_STATE_HOME', 'XDG_CACHE_HOME', 'HADOOP_USER_NAME'];
+const INHERITED = [
+  'HOME',
+  'USER',
+  'LOGNAME',
+  'TZ',
+  'XDG_STATE_HOME',
+  'XDG_CACHE_HOME',
+  'HADOOP_USER_NAME',
+  'HALAB_INSPECTOR',
+];
 
 function cleanEnvironment(lab: Lab): Record<string, string> {
   const env = envOf(lab);

@@ -1,11 +1,11 @@
 /** Which releases of Hadoop and ZooKeeper a lab can run, and where their jars are. */
 import { statSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { basename, isAbsolute, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { LabError } from '../../../base/errors.js';
 import { compareVersions, isVersion } from '../../../config/runtimes.js';
 import type { ApacheRuntime, PlannedRole } from '../../plan/plan.js';
 import { lineOf, productOf, PRODUCTS, type Product, type Release } from '../../plan/releases.js';
+import { cacheHome } from '../../state/state-dir.js';
 import { namesIn } from '../../state/storage-files.js';
 import { topLevelEntries } from './jar-entries.js';
 
@@ -52,8 +52,7 @@ export const ownLineOf = (product: Product): string => lineOf(PRODUCTS[product].
 
 /** `$XDG_CACHE_HOME/halab/apache`, by default below `~/.cache`. */
 export function cacheDirectory(env: NodeJS.ProcessEnv): string {
-  const base = env.XDG_CACHE_HOME ?? '';
-  return join(isAbsolute(base) ? base : join(env.HOME || homedir(), '.cache'), 'halab', 'apache');
+  return join(cacheHome(env), 'apache');
 }
 
 export const directoryOf = ({ product, version, dir }: Release, env: NodeJS.ProcessEnv): string =>

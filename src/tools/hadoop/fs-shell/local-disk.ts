@@ -225,6 +225,15 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   ENOTDIR: 'org.apache.hadoop.fs.ParentNotDirectoryException',
 };
 
+/** A lab shell denies no reading, so a file that the user cannot read has another problem. */
+async function explainDenial(path: string): Promise<void> {
+  const isUnreadable = await fs.access(path, constants.R_OK).then(
+    () => false,
+    ({ code }) => code === 'EACCES',
+  );
+  if (!isUnreadable) (await import('../../hosts/steps/denied.js')).printDenial([path.replace(/\._COPYING_$/, '')]);
+}
+
 /** In the words that Java has for it, and as a NameNode would tell it. */
 async function told<T>(work: () => Promise<T>): Promise<T> {
   try {
@@ -232,6 +241,7 @@ async function told<T>(work: () => Promise<T>): Promise<T> {
   } catch (error) {
     const { code, path, message } = error as NodeJS.ErrnoException;
     if (code === undefined || !/^E[A-Z]+$/.test(code)) throw error;
+    if (code === 'EACCES' && path !== undefined) await explainDenial(path);
     throw remoteException(EXCEPTIONS[code] ?? JavaException.IO, `${path ?? ''} (${WORDS[code] ?? message})`);
   }
 }

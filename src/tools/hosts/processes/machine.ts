@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { LabError } from '../../../base/errors.js';
 import { orElse } from '../../../base/or-else.js';
+import { inspect } from '../../../cluster/process/inspector.js';
 import { machinePs } from '../../../cluster/process/processes.js';
 import { machinePath } from '../../../cluster/sandbox/ssh-path.js';
 import { procStat } from '../../../host/live/proc-stat.js';
@@ -69,6 +70,8 @@ export function runMachineProgram(name: string, args: readonly string[]): Machin
     .find((path) => existsSync(path) && !existsSync(join(path, '..', '..', 'host.bash')));
   if (file === undefined)
     throw new LabError('SHELL_FAILED', `this machine has no ${name}`, { remedy: 'Install it, or use pgrep or jps.' });
+  const inspected = name === 'ps' ? undefined : inspect(file, args);
+  if (inspected !== undefined) return inspected;
   const { status, stdout, stderr } = spawnSync(file, args, { encoding: 'utf8', argv0: name, maxBuffer: 2 ** 28 });
   return { status: status ?? 1, stdout, stderr };
 }

@@ -10,6 +10,7 @@ const STEPS: Readonly<Record<string, () => Promise<Step>>> = {
   'only-reads': async () => (await import('./manage.js')).onlyReads,
   'redirect': async () => (await import('./blank.js')).printRedirected,
   'xsync': async () => (await import('./blank.js')).explainXsync,
+  denied: async () => (await import('./denied.js')).printDenial,
   manage: async () => (await import('./manage.js')).manage,
   move: async () => (await import('./move.js')).moveCopy,
   tar: async () => (await import('./tar.js')).printTarArguments,
