@@ -35,7 +35,7 @@ function _halab_check {
 # Explains a write that the kernel is about to deny. A trap hides the standard error, so it uses descriptor 218.
 function _halab_check_writes {
   [[ -n ${HALAB_WRITABLE-} ]] || return 0
-  case ${BASH_COMMAND//> \/dev\//} in *'> '* | *'>| '* | *' -'[ce]' '*/*) ;; *) return 0 ;; esac
+  case ${BASH_COMMAND//> \/dev\//} in *'> '* | *'>| '* | *python*/* | *perl*/* | *ruby*/* | *node' -'*/* | *NODE*/*) ;; *) return 0 ;; esac
   local _halab_text=$BASH_COMMAND
   (
     set +aeETvx

@@ -74,7 +74,7 @@ describe('a denied write', () => {
   test('beside ~/.ssh names the places that work', async () => {
     const { err } = await halabIn(home, { TMPDIR: home }, 'shell', 'm1', '-c', 'echo x > new');
     expect(err).toContain(`because it contains ${home}/.ssh`);
-    const line = 'echo x > project/new && echo x > "${TMPDIR:-/tmp}/new"';
+    const line = 'echo x > project/new && echo x > "$(mktemp -d)/new"';
     expect(await halabIn(home, { TMPDIR: home }, 'shell', 'm1', '-c', line)).toMatchObject({ code: 0, err: '' });
   });
 

@@ -24,7 +24,7 @@ function adviceOn(path: string, obstacle: Obstacle): readonly string[] {
   if (obstacle.kind === 'beside')
     return [
       `Nothing can be added to ${obstacle.directory} or removed from it, because it contains ${obstacle.spared}.`,
-      'Work in one of its other directories, or in "${TMPDIR:-/tmp}".',
+      'Work in one of its other directories, or in a new one from `mktemp -d`.',
     ];
   const existing = existingPart(path);
   const directory = statSync(existing, { throwIfNoEntry: false })?.isDirectory() ? existing : dirname(existing);
