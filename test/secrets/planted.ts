@@ -70,6 +70,7 @@ const FILES = {
   ].join(''),
   'conf/zoo.cfg': `# old.password=@@comment of zoo.cfg@@
 ssl.keyStore.password=@@zoo.cfg@@ # a comment
+site.key=@@overridden line of zoo.cfg@@
 site.key=@@unknown key of zoo.cfg@@
 DigestAuthenticationProvider.superDigest=super:@@superDigest@@
 4lw.commands.whitelist=*

@@ -4,6 +4,7 @@
  * load.ts' business. Mirrors the first half of QuorumPeerConfig.parse and parseProperties.
  */
 import { checkLimit } from '../../base/limits.js';
+import { shownSetting } from '../../base/shown/setting.js';
 import { originOf, type Files, type Origin } from '../files.js';
 import { parseJavaProperties, type JavaProperty } from '../properties.js';
 import type { QuorumServer, VotingGroups } from '../quorum-peer-config.js';
@@ -100,7 +101,9 @@ function collect(text: string, { file, lineOf }: Origin, warnings: string[]): Ma
     if (hasComment(property)) warnings.push(`${placeOf(property)}: the # comment is part of the value`);
     const before = properties.get(property.key);
     if (before !== undefined && before.value !== property.value)
-      warnings.push(`${placeOf(property)}: was ${before.value} on line ${before.line}; the last value is used`);
+      warnings.push(
+        `${placeOf(property)}: was ${shownSetting(before.key, before.value)} on line ${before.line}; the last value is used`,
+      );
     properties.set(property.key, property);
   }
   return properties;

@@ -99,13 +99,13 @@ describe('shell', () => {
     );
     const file = join(scratch(), 'value');
     const method = await fence(hostWith().host, `shell(printf %s "$lab_value" > ${file})`, { ...nn1, target });
-    expect(method).toBe(shell(`printf %s "$lab_value" > ${file}`));
+    expect(method).toBe(shell(`printf <redacted> "$lab_value" > ${file}`));
     expect(readFileSync(file, 'utf8')).toBe(value);
   });
 
   test('its input is closed: a script that reads does not hang', async () => {
     const { host } = hostWith();
-    expect(await fence(host, 'shell(! read -r line)')).toBe(shell('! read -r line'));
+    expect(await fence(host, 'shell(! read -r line)')).toBe(shell('! read -r <redacted>'));
   });
 
   test(
@@ -120,7 +120,7 @@ describe('shell', () => {
         { ...nn1, transitionTo: 'STANDBY' },
         { ...nn2, transitionTo: 'ACTIVE' },
       );
-      expect(method).toBe(shell(commands));
+      expect(method).toBe(shell(`echo <redacted> >> <redacted>,<redacted> <redacted> >> ${file}`));
       expect(readFileSync(file, 'utf8')).toBe('target nn2\nsource nn1\n');
     },
   );
