@@ -11,7 +11,7 @@ export interface UserScript {
   /** Where the configuration names it, as file and line. */
   readonly source?: string;
   /** Of a fence command: it follows a comma, which may be part of a password. */
-  readonly continues?: boolean;
+  readonly continues?: boolean | undefined;
   /** Of an env file: the statements that only a shell can evaluate. */
   readonly unevaluated?: readonly SourceLine[];
 }

@@ -23,8 +23,8 @@ export async function stubbedScripts(lab: Lab, kinds: readonly UserScript['kind'
   const cite = citingOriginals(lab.plan.source);
   return found
     .filter((script) => kinds.includes(script.kind) && !permits(choice, script))
-    .map(({ kind, command }) => ({
-      what: scriptText({ kind, command: kind === 'env-file' ? cite(command) : command }),
+    .map(({ kind, command, continues }) => ({
+      what: scriptText({ kind, command: kind === 'env-file' ? cite(command) : command, continues }),
       remedy: STUB_REMEDIES.restart,
     }));
 }
