@@ -22,7 +22,7 @@ function isWord(text: string): boolean {
 }
 
 /** Pairs of the JDK, operating systems and halab's reports, which the jars lack. */
-const OTHER_PAIRS = `core-site hdfs-site hadoop-ha stop-the the-world out-of of-memory in-progress read-only time-out
+const OTHER_PAIRS = `core-site hdfs-site hadoop-ha stop-the the-world out-of of-memory in-progress read-only
   pool-thread client-thread non-zero`;
 
 let pairs: ReadonlySet<string> | undefined;
