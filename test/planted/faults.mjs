@@ -18,6 +18,13 @@ export const FAULTS = [
     caughtBy: 'test/zookeeper/zab/leader.test.ts',
   },
   {
+    name: 'ports: a closed socket counts as one of root',
+    file: 'src/host/live/socket-table.ts',
+    find: 'uid === 0 && inode === 0 ? undefined : uid',
+    replace: 'uid',
+    caughtBy: 'test/host/live/account-guard.live.test.ts',
+  },
+  {
     name: 'signals: SIGHUP ends no role',
     file: 'src/host/role-signals.ts',
     find: "signal !== 'SIGQUIT'",

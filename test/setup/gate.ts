@@ -10,7 +10,6 @@ export const VARIATIONS = {
   'cli/drill.live': ['api/drill-start.live', 'cli/drill-existing.live'],
   'cli/every-command.live': ['cli/run-drills.live', 'cli/completion-shells.live', 'apache/client-drills'],
   'cli/one-lab.live': [
-    'cli/default-lab.live',
     'cluster/bad-input.live',
     'cluster/cycles.live',
     'cluster/first-active.live',
