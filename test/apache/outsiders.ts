@@ -1,6 +1,6 @@
 /** Checks that the ports of a running lab of Apache's daemons refuse web pages and other accounts. */
 import { request } from 'node:http';
-import { expect } from 'vitest';
+import { assert, expect } from 'vitest';
 import { openLab } from '../../src/cluster/lab.js';
 import { portOn } from '../../src/cluster/plan/port-shift.js';
 import { answerTo, canSwitchUser } from '../other-user.js';
@@ -16,10 +16,11 @@ function statusOf(host: string, port: number, path: string, headers: Record<stri
 
 export async function refusesOutsiders(dir: string): Promise<void> {
   const [first] = openLab({ dir, name: undefined }).plan.hosts;
-  const { name, address, roles } = first!;
+  assert(first);
+  const { name, address, roles } = first;
   for (const { id, kind, ports, httpPort } of roles) {
     const [port, path] =
-      kind === 'zookeeper' ? [portOn(first!, ADMIN_PORT), '/commands/ruok'] : [httpPort, '/jmx?qry=a:b=c'];
+      kind === 'zookeeper' ? [portOn(first, ADMIN_PORT), '/commands/ruok'] : [httpPort, '/jmx?qry=a:b=c'];
     if (port !== undefined) {
       const foreign = [{ Host: 'page.invalid' }, { Origin: 'http://page.invalid' }, { 'Sec-Fetch-Site': 'cross-site' }];
       const statuses = [{}, { Host: name }, ...foreign].map((headers) => statusOf(address, port, path, headers));
