@@ -39,7 +39,7 @@ process.once('beforeExit', () => process.listenerCount('beforeExit') === 0 && pr
 /** The programs that read a configuration as Apache's commands of the same name do. */
 const OF_APACHE = /^(hadoop|hdfs|(start|stop)-dfs|zk-(cleanup|cli|initialize|server))$/;
 
-/** Moves a leading `--scripts MODE` to the environment, where daemons inherit it (src/cluster/state/script-choice.ts). */
+/** Moves a leading `--scripts MODE` to the environment, where daemons and `processScripts` find it. */
 function withoutScriptsOption(argv) {
   if (argv[0] !== '--scripts') return argv;
   if (argv[1] !== 'run' && argv[1] !== 'stub') {

@@ -81,8 +81,7 @@ export const ACCEPTED = {
 
     'compose': {
       ...CLIENT,
-      honoured: `${CLIENT.honoured} file,f= project-directory= env-file= profile= progress=`,
-      checked: 'project-name,p=',
+      honoured: `${CLIENT.honoured} file,f= project-name,p= project-directory= env-file= profile= progress=`,
       warned: 'compatibility',
       plainOutput: `${CLIENT.plainOutput} ansi= no-ansi verbose`,
       noImages: 'parallel=',

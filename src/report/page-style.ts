@@ -39,7 +39,8 @@ p { margin: 0 0 10px; max-width: 74ch; }
 .badge { display: inline-block; padding: 2px 12px; border-radius: 999px; font-weight: 650; font-size: 13.5px; }
 .passed { color: var(--good); background: var(--good-bg); }
 .failed { color: var(--bad); background: var(--bad-bg); }
-.broken, .badge.inconclusive, .badge.running, .badge.unfinished, .badge.watched { color: var(--warn); background: var(--warn-bg); }
+.broken, .badge.inconclusive,
+.badge.running, .badge.unfinished, .badge.watched { color: var(--warn); background: var(--warn-bg); }
 .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(150px, 1fr)); margin: 22px 0 8px; padding: 0;
   border: 1px solid var(--line); border-radius: 10px; overflow: hidden; }
 .figures div { padding: 12px 18px 14px; box-shadow: -1px -1px 0 0 var(--line); overflow-wrap: anywhere; }

@@ -192,7 +192,8 @@ test.for(Object.entries(ACCEPTED.fields))('the fields of %s are these, and vary 
   const queries = FIELDS[name];
   const changes = ['docker kill journal1', 'docker pause journal2', 'docker compose -p ci up -d --no-deps tools'];
   const service = 'journal2: {networks: [front]}';
-  const traces = await traceOf([...queries, ...changes, ...queries], { service });
+  const renamed = queries.map((query) => query.replace('compose', 'compose -p ci'));
+  const traces = await traceOf([...queries, ...changes, ...renamed], { service });
   const rows = traces
     .toSpliced(queries.length, changes.length)
     .flatMap(({ output }) => (name === 'systemctl show' ? assignments : jsonLines)(output));

@@ -50,8 +50,8 @@ const SUBSTITUTED = [
 export const EXIT_COMMANDS: readonly string[] = ['ssh', ...WRAPPED, ...ENGINES, ...REMOTE_CLIENTS];
 
 /**
- * Tools that control power, virtual machines or clouds. They have no counterpart in a lab, so every use leaves it. These
- * always get a link, because a script may add their directory to the PATH.
+ * Tools that control power, virtual machines or clouds. They have no counterpart in a lab, so every use leaves it.
+ * These always get a link, because a script may add their directory to the PATH.
  */
 const INFRASTRUCTURE_TOOLS = [
   ...'fence_ipmilan ilorest ipmipower ipmitool pcs powerman racadm redfishtool snmpset stonith_admin'.split(' '),

@@ -85,7 +85,7 @@ function scriptOf(exit: Exit): UserScript {
   return { kind: 'ssh', command: [program, ...new Set(destinations)].join(' ') };
 }
 
-/** A fence agent or virsh without arguments reads its commands from the standard input, and ssh takes any word as a host. */
+/** A fence agent or virsh without arguments reads commands from its input, and ssh takes any word as a host. */
 function contactsNothing({ program, argv, destinations }: Exit): boolean {
   const line = argv.join(' ');
   if (isInfrastructureTool(program)) return line === '--version' || line === '--help';
