@@ -39,8 +39,9 @@ const HIGH_MARK_BYTES = 1024 * 1024;
 
 export interface RelayedRole {
   readonly address: string;
-  /** Its ports that do not speak HTTP. */
+  /** The ports in the plan, which include `httpPort`. Any other port of its JVM may speak HTTP too. */
   readonly ports: readonly number[];
+  readonly httpPort?: number | undefined;
   readonly faults: LiveFaults;
   isPoweredOff(): boolean;
 }
@@ -111,7 +112,8 @@ function routeOf(peer: Endpoint, own: Endpoint, role: RelayedRole): 'direct' | '
   if (peer.host === MACHINE && own.host !== MACHINE) return 'accept';
   // On Linux, a client's connection leaves from the machine's address. On macOS, it leaves from its target's.
   const mayBeClient = peer.host === (process.platform === 'linux' ? MACHINE : own.host);
-  if (!mayBeClient || role.ports.includes(own.port)) return 'direct';
+  const mayBeHttp = own.port === role.httpPort || !role.ports.includes(own.port);
+  if (!mayBeClient || !mayBeHttp) return 'direct';
   return screened.values().some(({ localPort }) => localPort === peer.port) ? 'direct' : 'screen';
 }
 

@@ -31,7 +31,7 @@ async function relay(dir: string): Promise<void> {
   let lab = openLab({ dir, name: undefined });
 
   const follow = (role: PlannedRole): RelayedRole => {
-    const { id, host } = role;
+    const { id, host, ports, httpPort } = role;
     const { log, emit, random } = createLiveHost({ id, eventsFile: eventsFile(dir, id), logStream });
     const faults = new LiveFaults({
       file: faultsFile(dir),
@@ -54,7 +54,7 @@ async function relay(dir: string): Promise<void> {
     faults.onChange(updateFiles);
     void updateFiles();
     const isPoweredOff = (): boolean => existsSync(powerMarker(faultsFile(dir), host));
-    return { address: hostOf(lab.plan, host).address, ports: role.ports, faults, isPoweredOff };
+    return { address: hostOf(lab.plan, host).address, ports, httpPort, faults, isPoweredOff };
   };
   /** Hosts and roles can join a running lab. */
   const refresh = (): void => {

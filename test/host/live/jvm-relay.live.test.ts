@@ -53,3 +53,19 @@ test('a connect over a slow link opens after its round trip, without waiting for
 test('a connect that has waited does not pay for a second handshake', async () => {
   expect((await firstAnswer('join', 3_600_000)).answer).toMatch(/^open \d+\n/);
 });
+
+test('where hosts share an address, it screens the clients of every port that may speak HTTP', async () => {
+  const shared = { ...role, address: '127.0.0.1', ports: [8020, 9870], httpPort: 9870 };
+  const open = new AccountGuard({ allowsOthers: () => true, warn: () => {} });
+  const newScreen = () => () => undefined;
+  const server = await startJvmRelay({ role: () => shared, isLabAddress: () => true, guard: open, newScreen });
+  const request = connect((server.address() as AddressInfo).port, '127.0.0.1');
+  const answers = [];
+  for (const own of [8020, 9870, 8080]) {
+    request.write(`peer 127.0.0.1 1 on=${own} nn2\n`);
+    answers.push(String(await once(request, 'data')));
+  }
+  request.destroy();
+  server.close();
+  expect(answers).toEqual(['direct\n', 'screen\n', 'screen\n']);
+});
