@@ -141,5 +141,7 @@ function notImplied(
 }
 
 /** The remedy when `program` failed with neither a configuration nor a running lab. */
-export const noLabHint = (program: 'hdfs' | 'zkCli.sh'): string =>
-  `halab: No lab is running. Start one with \`halab up\`, or ${program === 'hdfs' ? 'set HADOOP_CONF_DIR' : 'specify -server'}.`;
+export function noLabHint(program: 'hdfs' | 'zkCli.sh'): string {
+  const own = program === 'hdfs' ? 'set HADOOP_CONF_DIR' : 'specify -server';
+  return `halab: No lab is running. Start one with \`halab up\`, or ${own}.`;
+}
