@@ -60,7 +60,8 @@ const allowed: Record<string, readonly string[]> = {
 /** Imports point to the right, type imports included, so folders form no cycle. */
 const LAYERS = `cli index.ts learn dashboard commands api explain predict bugs campaign runbook drill report account
   workload checks tools/hadoop tools/zookeeper tools/hosts tools/daemon tools/shared arena recorder cluster
-  cluster/runtime cluster/faults cluster/kerberos cluster/paths cluster/host-conf cluster/by-hand cluster/process
+  cluster/runtime cluster/faults cluster/kerberos cluster/confinement cluster/paths cluster/host-conf cluster/by-hand
+  cluster/process
   cluster/sandbox cluster/directory cluster/plan cluster/state logs readiness conditions observe zkfc datanode namenode
   hdfs-client journal zookeeper config wire host base`.split(/\s+/);
 const layerOf = (path) => LAYERS.findLastIndex((layer) => `${path}/`.startsWith(`src/${layer}/`));

@@ -2,6 +2,7 @@
 import type { PortRange } from '../../host/live/landlock.js';
 import { type Lab, rolesOfPlan } from '../plan/plan.js';
 import { ephemeralRange } from '../plan/port-choice.js';
+import { traitsOf } from '../plan/runtime-traits.js';
 import { portsByName } from '../plan/shared-address.js';
 import { ownFileNames } from '../state/conf-copies.js';
 import { CONF_KINDS } from '../state/state-dir.js';
@@ -26,6 +27,6 @@ export function portsOfLab(
   const mayChange = startedAt === undefined && (isInteractive || plan.hosts.some(({ name }) => isEdited(name)));
   if (mayChange || plan.byHand) return [...single, UNPRIVILEGED];
   // The kernel chooses the port of the relay for Apache's daemons, and that of a listener on port 0.
-  const hasEphemeral = known.has(0) || roles.some(({ runtime }) => runtime !== undefined);
+  const hasEphemeral = known.has(0) || roles.some((role) => traitsOf(role).isRelayed);
   return hasEphemeral ? [...single, ephemeralRange()] : single;
 }

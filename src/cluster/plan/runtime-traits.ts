@@ -28,6 +28,8 @@ export interface RuntimeTraits {
   readonly eventSource: 'reports' | 'log';
   /** Whether a start takes so long that a drill leaves it out of the times that it checks. */
   readonly startsSlowly: boolean;
+  /** Whether its connections pass through the lab's relay, whose ports the kernel chooses. */
+  readonly isRelayed: boolean;
 }
 
 export const OWN_TRAITS: RuntimeTraits = {
@@ -36,6 +38,7 @@ export const OWN_TRAITS: RuntimeTraits = {
   faultSupport: 'halab',
   eventSource: 'reports',
   startsSlowly: false,
+  isRelayed: false,
 };
 
 export const APACHE_TRAITS: RuntimeTraits = {
@@ -44,6 +47,7 @@ export const APACHE_TRAITS: RuntimeTraits = {
   faultSupport: 'apache',
   eventSource: 'log',
   startsSlowly: true,
+  isRelayed: true,
 };
 
 type Role = Pick<PlannedRole, 'id' | 'kind' | 'runtime'>;
