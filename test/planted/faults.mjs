@@ -193,6 +193,20 @@ export const FAULTS = [
     caughtBy: 'test/cluster/ownership.live.test.ts',
   },
   {
+    name: 'wipe: metadata that was moved into an existing lab is deleted',
+    file: 'src/cluster/directory/supplied.ts',
+    find: 'Math.min(birthtimeMs || Infinity, mtimeMs, formattedMs)',
+    replace: 'formattedMs',
+    caughtBy: 'test/cluster/supplied.live.test.ts',
+  },
+  {
+    name: 'rsync: --delete also deletes the excluded files',
+    file: 'src/tools/hosts/rsync/transfer.ts',
+    find: "!this.#has('delete-excluded') &&",
+    replace: "this.#has('delete-excluded') &&",
+    caughtBy: 'test/tools/rsync.live.test.ts',
+  },
+  {
     name: 'stored files: a newer format is read',
     file: 'src/base/stored-format.ts',
     find: 'if (!isNewerFormat(found, supported)) return;',

@@ -112,11 +112,14 @@ export async function expectUnlistedDataNodeIsHeard(lab) {
 
 /** No NameNode or DataNode that the script visits has the newer blocks, so only the breadcrumb shows them. */
 export async function expectBreadcrumbIsRead(lab: ScriptLab): Promise<void> {
+  lab.writeMutant(readRunbook(ID).runbook);
+  const checked = async (): Promise<string> => (await lab.type('m1', `${LINE} --check`)).out;
+  expect(await checked()).not.toContain('ActiveBreadCrumb');
   await lab.halab('kill', 'nn1');
   await reaches(lab, 'nn2', { haState: 'ACTIVE' });
+  expect(await checked()).toContain('does not name nn1');
   await lab.halab('kill', 'nn2');
   await lab.well('m2', 'hdfs namenode -format -force');
-  lab.writeMutant(readRunbook(ID).runbook);
   const { code, out, all } = await lab.follow('m1', LINE);
   const refusal = /ZooKeeper shows no later\sactive\sNameNode.*Nothing has been changed/s;
   expect({ code, out }, all).toEqual({ code: 1, out: expect.stringMatching(refusal) });

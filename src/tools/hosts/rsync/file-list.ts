@@ -50,12 +50,15 @@ export function fileList(
     const follows = own.isSymbolicLink() && (path === '' || flags.has('copy-links') || isLinkOfLab(source, labDir));
     const stats = follows ? orElse(() => statSync(source), undefined) : own;
     if (top.isPrivate(entry) || (path !== '' && isExcluded(rules, path, stats?.isDirectory() === true))) return;
-    if (stats?.isDirectory() && !flags.has('recursive')) return skip(`skipping directory ${path || '.'}`);
-    if (
-      stats === undefined ||
-      !(stats.isDirectory() || stats.isFile() || (stats.isSymbolicLink() && flags.has('links')))
-    )
-      return skip(`skipping non-regular file "${path}"`);
+    const isSent = stats?.isDirectory()
+      ? flags.has('recursive')
+      : stats?.isSymbolicLink()
+        ? flags.has('links')
+        : stats?.isFile();
+    if (stats === undefined || !isSent) {
+      skip(stats?.isDirectory() ? `skipping directory ${path || '.'}` : `skipping non-regular file "${path}"`);
+      return;
+    }
     const real = stats.isDirectory() ? realpathSync(source) : undefined;
     if (real !== undefined && above.includes(real)) return;
     if (!list.has(path)) list.set(path, { path, source, stats });

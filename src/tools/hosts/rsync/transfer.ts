@@ -4,7 +4,7 @@
  */
 import * as fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { messageOf } from '../../../base/errors.js';
+import { assert, messageOf } from '../../../base/errors.js';
 import { orElse } from '../../../base/or-else.js';
 import { printableLine } from '../../../base/printable.js';
 import { staysInside } from '../../../cluster/directory/ownership.js';
@@ -105,12 +105,17 @@ export class Transfer {
   #resolve(list: readonly Sent[]): readonly (readonly [Sent, string])[] {
     const context = this.#has('dry-run') ? this.#to.context : { ...this.#to.context, notice };
     const paths = list.map(({ path }) => this.#onHost(path));
-    return resolvePaths(context, 'store', paths).map(([target], at) => [list[at]!, target]);
+    const targets = resolvePaths(context, 'store', paths);
+    return list.map((sent, at) => {
+      const target = targets[at]?.[0];
+      assert(target !== undefined, `${sent.path} is resolved`);
+      return [sent, target];
+    });
   }
 
   /** `resolved` has followed links, but rsync replaces one that is not the lab's or the destination itself. */
   #targetOf({ path }: Sent, resolved: string, parent?: { readonly target: string; readonly isNew: boolean }): string {
-    const unfollowed = (): string => resolvePaths(this.#to.context, 'unlink', [this.#onHost(path)])[0]![0];
+    const unfollowed = (): string | undefined => resolvePaths(this.#to.context, 'unlink', [this.#onHost(path)])[0]?.[0];
     const own = path === '' ? undefined : parent ? join(parent.target, basename(path)) : unfollowed();
     const isReplaced = own !== undefined && lstatOf(own)?.isSymbolicLink() && !isLinkOfLab(own, this.#to.context.dir);
     if (own !== undefined && (isReplaced || parent?.isNew)) return own;
@@ -136,8 +141,10 @@ export class Transfer {
       if (fs.realpathSync(source) === target || (this.#has('update') && secondsOf(old) > secondsOf(stats))) return;
       // Unlike rsync, it compares the contents too, because the lab creates every host's files in the same second.
       const mayBeSame = old.size === stats.size && (this.#has('checksum') || secondsOf(old) === secondsOf(stats));
-      if (mayBeSame && fs.readFileSync(source).equals(fs.readFileSync(target)))
-        return this.#setAttributes(sent, target);
+      if (mayBeSame && fs.readFileSync(source).equals(fs.readFileSync(target))) {
+        this.#setAttributes(sent, target);
+        return;
+      }
     } else if (old?.isSymbolicLink() && fs.readlinkSync(target) === link) return;
     else if (old?.isDirectory()) {
       const isFree = this.#has('delete') || fs.readdirSync(target).length === 0;
@@ -176,7 +183,7 @@ export class Transfer {
     const seen = isShared ? resolvePaths(this.#to.context, 'unlink', paths) : [];
     for (const [at, name] of extra.entries()) {
       const target = join(directory, name);
-      if (!isShared || lstatOf(seen[at]![0])?.ino === fs.lstatSync(target).ino)
+      if (!isShared || lstatOf(seen[at]?.[0] ?? '')?.ino === fs.lstatSync(target).ino)
         this.#attempt(join(path, name), () => this.#deleteTree(join(path, name), target));
     }
   }
