@@ -7,6 +7,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { shellWord } from '../../src/base/shell-word.js';
 import { put } from '../cluster/sandbox-fixture.js';
 import { seedsOf } from '../oracle/seeds.js';
+import { listing, openShell, run } from './drawn-machine.js';
+import { drawCase } from './file-commands.js';
 import { mockMachine } from './mock-machine.js';
 
 const { lab, home, shell } = mockMachine();
@@ -111,6 +113,20 @@ test.for([
   expect([code, fs.readdirSync(join(home, name))], err).toEqual([0, ['kept', 'new']]);
   expect(fs.readFileSync(join(/moved your machine's .*\/old to (.*)/.exec(err)[1], 'notes'), 'utf8')).toBe(name);
 });
+
+test.for(['data', 'data behind a link'])(
+  "--delete spares the machine's storage directory with %s",
+  async (machineHas) => {
+    const { machine, inside } = openShell({ ...(await drawCase(1)), machineHas });
+    const storage = () => [machine.S, fs.realpathSync(machine.S)].map(listing);
+    const before = storage();
+    for (const target of ['$P', '$P/..', '$S', '$W/up/']) {
+      run('bash', ['-c', `rsync -a --delete $W/tree/ ${target}`], inside);
+      expect(storage(), target).toEqual(before);
+    }
+    expect(fs.existsSync(join(machine.P, 'notes'))).toBe(false);
+  },
+);
 
 test('--delete deletes nothing if a source is missing', async () => {
   put(join(home, 'present/a'));

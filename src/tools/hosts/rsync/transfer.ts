@@ -2,15 +2,14 @@
  * rsync between the hosts of a lab. The machine's rsync cannot do it, because the files below one directory of a host
  * are stored in several places. test/tools/rsync.live.test.ts compares the two.
  */
+import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { assert, messageOf } from '../../../base/errors.js';
 import { orElse } from '../../../base/or-else.js';
 import { printableLine } from '../../../base/printable.js';
 import { staysInside } from '../../../cluster/directory/ownership.js';
-import { moveToTrash } from '../../../cluster/directory/trash.js';
 import { resolvePaths, type PathContext } from '../../../cluster/paths/resolve.js';
-import { recordOutside } from '../../../cluster/state/outside-record.js';
 import { notice, print } from '../../shared/terminal.js';
 import { fileList, isLinkOfLab, type Sent, type Source } from './file-list.js';
 import { isExcluded } from './filter.js';
@@ -115,10 +114,13 @@ export class Transfer {
 
   /** `resolved` has followed links, but rsync replaces one that is not the lab's or the destination itself. */
   #targetOf({ path }: Sent, resolved: string, parent?: { readonly target: string; readonly isNew: boolean }): string {
-    const unfollowed = (): string | undefined => resolvePaths(this.#to.context, 'unlink', [this.#onHost(path)])[0]?.[0];
-    const own = path === '' ? undefined : parent ? join(parent.target, basename(path)) : unfollowed();
-    const isReplaced = own !== undefined && lstatOf(own)?.isSymbolicLink() && !isLinkOfLab(own, this.#to.context.dir);
-    if (own !== undefined && (isReplaced || parent?.isNew)) return own;
+    const inParent = parent && join(parent.target, basename(path));
+    if (inParent !== undefined && parent?.isNew) return inParent;
+    if (path !== '' && (inParent === undefined || lstatOf(inParent)?.isSymbolicLink())) {
+      // A link of the machine may be a storage directory, which the host does not see.
+      const own = resolvePaths(this.#to.context, 'unlink', [this.#onHost(path)])[0]?.[0] ?? resolved;
+      if (lstatOf(own)?.isSymbolicLink() && !isLinkOfLab(own, this.#to.context.dir)) return own;
+    }
     return orElse(() => fs.realpathSync(resolved), resolved);
   }
 
@@ -176,16 +178,8 @@ export class Transfer {
   }
 
   #deleteExtra(path: string, directory: string, list: ReadonlyMap<string, Sent>): void {
-    const extra = fs.readdirSync(directory).filter((name) => !list.has(join(path, name)));
-    const paths = extra.map((name) => this.#onHost(join(path, name)));
-    // Where a directory of the machine has a storage directory, the host does not see the machine's.
-    const isShared = extra.length > 0 && !staysInside(this.#to.context.dir, directory);
-    const seen = isShared ? resolvePaths(this.#to.context, 'unlink', paths) : [];
-    for (const [at, name] of extra.entries()) {
-      const target = join(directory, name);
-      if (!isShared || lstatOf(seen[at]?.[0] ?? '')?.ino === fs.lstatSync(target).ino)
-        this.#attempt(join(path, name), () => this.#deleteTree(join(path, name), target));
-    }
+    for (const name of fs.readdirSync(directory).filter((each) => !list.has(join(path, each))))
+      this.#attempt(join(path, name), () => this.#deleteTree(join(path, name), join(directory, name)));
   }
 
   /** Returns false if an excluded file stays. */
@@ -221,14 +215,14 @@ export class Transfer {
     return isPrivate || (!this.#has('delete-excluded') && isExcluded(this.#options.rules, path, isDirectory));
   }
 
-  /** A file of the machine goes to the trash. */
+  /** Outside the lab, the shell's rm uses the trash, and spares the machine's storage directories. */
   #remove(target: string): void {
     const { dir, env } = this.#to.context;
     this.#change(() => {
       if (staysInside(dir, dirname(target))) return fs.rmSync(target, { recursive: true });
-      const text = printableLine(`moved your machine's ${target} to ${moveToTrash(target, dir, env)}`);
-      notice(`rsync: ${text}`);
-      recordOutside(dir, `rsync ${text}`, 'trashed');
+      const rm = join(env.HALAB_COMMANDS ?? '/dev/null', 'rm');
+      const { status } = spawnSync(rm, ['-rf', '--', target], { env: { ...env, BASH_ENV: '' }, stdio: 'inherit' });
+      if (status !== 0) throw new Error(`${target} is your machine's, and was not deleted`);
     });
   }
 }
