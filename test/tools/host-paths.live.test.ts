@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { parentsOf } from '../../src/cluster/paths/parents.js';
+import { parentsOf } from '../../src/cluster/state/parents.js';
 import { isExtended } from '../extent.js';
 import { seedsOf } from '../oracle/seeds.js';
 import { listing, openShell, run, variablesFor, write } from './drawn-machine.js';

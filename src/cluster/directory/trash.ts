@@ -8,7 +8,7 @@ import { basename, dirname, isAbsolute, join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
 import { staysInside } from './ownership.js';
-import { parentsOf } from '../paths/parents.js';
+import { parentsOf } from '../state/parents.js';
 import { isPresent } from '../state/is-present.js';
 
 /** The mode bit of temporary directories. */

@@ -12,7 +12,7 @@ import { followedOn } from '../process/environment.js';
 import { COPY_LIMIT, selectFiles } from '../state/conf-files.js';
 import { labScripts } from '../state/script-choice.js';
 import { refreshPathTables } from './table-file.js';
-import { parentsOf } from './parents.js';
+import { parentsOf } from '../state/parents.js';
 import { HOME_DIRECTORIES, type PathTable } from './table.js';
 import { CONF_KINDS, hostHome, hostPath } from '../state/state-dir.js';
 

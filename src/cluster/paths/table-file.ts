@@ -13,7 +13,7 @@ import { hostLogFile } from '../process/installations.js';
 import { underShortLock } from '../state/short-lock.js';
 import { hostHome, logFile } from '../state/state-dir.js';
 import { replaceFile } from '../state/state-file.js';
-import { parentsOf } from './parents.js';
+import { parentsOf } from '../state/parents.js';
 import { outermost, pathTable, type PathTable } from './table.js';
 
 const FILE_NAME = 'paths.bash';

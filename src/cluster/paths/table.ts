@@ -15,7 +15,7 @@ import type { Described } from '../plan/draft.js';
 import { withHadoopEnv } from '../plan/hadoop-env.js';
 import { envOf, findHost, rolesOfPlan, type Lab } from '../plan/plan.js';
 import type { MountedStorage } from './mounted-storage.js';
-import { parentsOf } from './parents.js';
+import { parentsOf } from '../state/parents.js';
 
 /** Another name of a directory or file in a host's home. It applies over ssh, and wherever the machine lacks it. */
 export interface Alias {
