@@ -18,7 +18,16 @@ import {
   ownedPaths,
   staysInside,
 } from './ownership.js';
-import { drillDir, faultsFile, isScratchName, labFiles, ownedFile, ownRunsDir, stateDir } from '../state/state-dir.js';
+import {
+  drillDir,
+  faultsFile,
+  isScratchName,
+  labFiles,
+  ownedFile,
+  ownRunsDir,
+  stateDir,
+  temporaryDir,
+} from '../state/state-dir.js';
 
 /** What file systems, file managers and Git leave in an otherwise empty directory. */
 const HARMLESS = /^(lost\+found|\.DS_Store|\.gitignore|\.gitkeep|\.keep)$/;
@@ -128,7 +137,9 @@ export function removeLab(dir: string): readonly string[] {
   const owned = ownedPaths(dir);
   if (owned === undefined) return entriesIn(dir).map(({ name }) => name);
   const scratch = entriesIn(dir).flatMap(({ name }) => (isScratchName(name) ? [join(dir, name)] : []));
-  const paths = [...owned, ...recordingsIn(dir), ...scratch].filter((path) => staysInside(dir, dirname(path)));
+  const paths = [...owned, temporaryDir(dir), ...recordingsIn(dir), ...scratch].filter((path) =>
+    staysInside(dir, dirname(path)),
+  );
   // The record goes last, so that an interrupted wipe can be repeated.
   for (const path of [...paths, ownedFile(dir)]) rmSync(path, { recursive: true, force: true, maxRetries: 3 });
   const parents = new Set([ownRunsDir(dir), dir]);

@@ -18,8 +18,8 @@ const METADATA_FILE = /^((fsimage|edits)_(\w+_)?\d[\d-]*|(snapshot|log)\.[\da-f]
 const CONTENTS = /^(current|previous|version-2)\b/;
 
 /**
- * Moves the storage directories in `paths` that the lab in `dir` is not known to have filled to the trash. Call it before
- * deleting `paths`. Throws LabError `DISK_FAILED`, after which they must not be deleted.
+ * Moves the storage directories in `paths` that the lab in `dir` is not known to have filled to the trash. Call it
+ * before deleting `paths`. Throws LabError `DISK_FAILED`, after which they must not be deleted.
  */
 export function trashSupplied(dir: string, paths: readonly string[], env: NodeJS.ProcessEnv): readonly Trashed[] {
   const origins = originsOf(dir);
