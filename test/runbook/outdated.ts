@@ -5,7 +5,7 @@ import { expect, onTestFinished } from 'vitest';
 import { orElse } from '../../src/base/or-else.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { readRunbook } from '../../src/runbook/file.js';
-import { addResidentGetconf } from './resident-commands.js';
+import { addResidentGetconf, RESIDENT_OPTIONS } from './resident-commands.js';
 import { ScriptLab } from './script-lab.js';
 import { withoutPreconditions } from './without-guards.js';
 
@@ -17,7 +17,7 @@ const POLL = { interval: 300, timeout: 120_000 };
 export async function labWithFile(options = [], workers = ['m3']) {
   const lab = Object.assign(new ScriptLab(), { workers });
   onTestFinished(() => lab.end());
-  await lab.up({}, ...options);
+  await lab.up({}, ...RESIDENT_OPTIONS, ...options);
   await addResidentGetconf(lab.programs);
   await lab.well('m3', 'echo early | hdfs dfs -put - /early');
   lab.writeMutant(withoutPreconditions(ID));
@@ -114,7 +114,9 @@ export async function expectUnlistedDataNodeIsHeard(lab) {
 export async function expectBreadcrumbIsRead(lab: ScriptLab): Promise<void> {
   lab.writeMutant(readRunbook(ID).runbook);
   const checked = async (): Promise<string> => (await lab.type('m1', `${LINE} --check`)).out;
-  expect(await checked()).not.toContain('ActiveBreadCrumb');
+  const healthy = await checked();
+  expect(healthy).toContain('ok: its local edits are complete');
+  expect(healthy).not.toContain('ActiveBreadCrumb');
   await lab.halab('kill', 'nn1');
   await reaches(lab, 'nn2', { haState: 'ACTIVE' });
   expect(await checked()).toContain('does not name nn1');

@@ -62,6 +62,9 @@ export const labHdfs = async () => `
   ${await answeredBy(runGetconf)}
 `;
 
+/** The options of `up` with which a lab's shell may connect to the test's port. */
+export const RESIDENT_OPTIONS = ['--scripts', 'run'] as const;
+
 /** Half of a script's calls of `hdfs` are getconf. */
 export async function addResidentGetconf(directory) {
   writeFileSync(join(directory, 'hdfs'), `#!/bin/bash -p\n${await labHdfs()}`, { mode: 0o755 });

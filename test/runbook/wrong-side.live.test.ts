@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { asideIn } from './printed.js';
-import { addResidentGetconf } from './resident-commands.js';
+import { addResidentGetconf, RESIDENT_OPTIONS } from './resident-commands.js';
 import { ScriptLab } from './script-lab.js';
 import { withoutGuards } from './without-guards.js';
 
 async function labWithData() {
   const lab = new ScriptLab();
   onTestFinished(() => lab.end());
-  await lab.up({ 'dfs.namenode.name.dir': '/data/name,/disk2/name' });
+  await lab.up({ 'dfs.namenode.name.dir': '/data/name,/disk2/name' }, ...RESIDENT_OPTIONS);
   await addResidentGetconf(lab.programs);
   await lab.well('m1', 'echo precious | hdfs dfs -put - /file && hdfs dfsadmin -rollEdits && hdfs dfs -mkdir /late');
   return lab;

@@ -102,16 +102,18 @@ test("--delete and --exclude-from reach a host's configuration, and -v names the
 });
 
 test.for([
-  ['from another host', 'm2:/halab-test-pulled/'],
-  ['on one host', 'local/'],
-])("--delete %s moves the machine's files to the trash", async ([name, source]) => {
+  ['pulled', 'm2:/halab-test-pulled/'],
+  ['copied', 'local/'],
+])("--delete moves the machine's files to the trash when a directory is %s", async ([name, source]) => {
   put(join(lab.dir, 'm2/halab-test-pulled/new'));
   put(join(home, 'local/new'));
   fs.mkdirSync(join(home, '.Trash'), { recursive: true });
   for (const file of ['old/notes', 'kept']) put(join(home, name, file), name);
   const { code, err } = await shell(`rsync -a --delete --exclude kept ${source} '${name}'`);
   expect([code, fs.readdirSync(join(home, name))], err).toEqual([0, ['kept', 'new']]);
-  expect(fs.readFileSync(join(/moved your machine's .*\/old to (.*)/.exec(err)[1], 'notes'), 'utf8')).toBe(name);
+  expect(fs.readFileSync(join(/moved your machine's .*\/old'? to '?([^'\n]*)/.exec(err)[1], 'notes'), 'utf8')).toBe(
+    name,
+  );
 });
 
 test.for(['data', 'data behind a link'])(
