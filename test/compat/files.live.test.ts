@@ -1,6 +1,6 @@
 /** Files that earlier releases wrote or shipped are read as those releases read them. Labs: labs.live.test.ts. */
 import { createHash } from 'node:crypto';
-import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
@@ -105,10 +105,11 @@ describe.each(sampledReleases.filter(since('0.3.0')))('records of release $name'
   test('the decision not to run scripts applies', async () => {
     const { dir, expected, must } = unpacked();
     const { line, record, marker } = expected.scripts;
+    const stored = JSON.parse(readFileSync(join(dir, record), 'utf8'));
     await must(line);
     expect(existsSync(join(dir, marker))).toBe(false);
-    rmSync(join(dir, record));
-    await must(line);
+    expect(JSON.parse(readFileSync(join(dir, record), 'utf8'))).toMatchObject(stored);
+    await must(line.replace('halab shell', '$& --scripts run'));
     expect(existsSync(join(dir, marker))).toBe(true);
   });
 
