@@ -11,6 +11,13 @@ export const FAULTS = [
     caughtBy: 'test/drill/kill-active/rounds.test.ts',
   },
   {
+    name: 'confinement: a directory above the storage is allowed as a whole',
+    file: 'src/cluster/confinement/trees.ts',
+    find: 'if (!spared.some((each) => isWithin(path, each))) return [path];',
+    replace: 'if (path !== "") return [path];',
+    caughtBy: 'test/cluster/confinement.test.ts',
+  },
+  {
     name: 'ZAB: the leader is established without its own sync',
     file: 'src/zookeeper/zab/new-epoch.ts',
     find: '!this.#synchronized.has(this.#sid) || ',

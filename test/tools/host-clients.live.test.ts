@@ -26,7 +26,8 @@ test.runIf(existsSync('/usr/bin/wget') && process.platform === 'linux')(
       const host = { '/name': 'm2', '/outside': 'other.invalid' }[url];
       response.writeHead(host ? 307 : 200, { location: `http://${host}:${socket.localPort}/data` }).end(url);
     });
-    await once(server.listen(0, address), 'listening');
+    // The shell can connect only to the lab's ports.
+    await once(server.listen(50070, address), 'listening');
     onTestFinished(() => server.close());
     const url = `m2:${server.address().port}`;
     const { out, err } = await shell(
