@@ -3,7 +3,8 @@
 while IFS= read -r request; do
   box=$1/$request
   {
-    mapfile -d '' words < "$box/words"
+    words=()
+    while IFS= read -r -d '' word; do words+=("$word"); done < "$box/words"
     case ${words[1]##*/} in
       fuser | grep | lsof | netstat | ss) cd "${words[0]}" && (exec -a "${words[1]##*/}" "${words[@]:1}") ;;
       *) false ;;
@@ -11,4 +12,4 @@ while IFS= read -r request; do
     echo $? > "$box/status"
   } &
 done
-exec rm -rf -- "$1"
+rm -rf -- "$1"

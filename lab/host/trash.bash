@@ -20,7 +20,7 @@ function _halab_trash_rm {
   for word; do
     [[ -e $word || -L $word ]] && ! _halab_is_in_lab "$word" || continue
     _halab_prepare_rm "$_halab_file"
-    exec "${_halab_rm[@]}" "$@"
+    exec "${_halab_rm[@]}" "$@" || exit
   done
 }
 

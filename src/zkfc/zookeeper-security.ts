@@ -41,7 +41,8 @@ export function parseAcls(text: string): readonly Acl[] {
       if (bit === undefined)
         throw new LabError(
           'BAD_CONFIG',
-          `ha.zookeeper.acl: Invalid permission '${letter}' in permission string '${letters.length > 5 ? REDACTED : letters}'`,
+          `ha.zookeeper.acl: Invalid permission '${letter}' ` +
+            `in permission string '${letters.length > 5 ? REDACTED : letters}'`,
         );
       perms |= bit;
     }

@@ -16,7 +16,8 @@ test("Apache's daemons show no planted secret", async () => {
     'grep -q @@fence operand@@ private/fenced',
     'halab show latest --entries --html out/report.html',
     'halab logs zkfc -n 100000',
-    `printf '%s\\n' 'create /locked x world:anyone:r' 'addauth digest super:test' 'set /locked y' | halab shell m1 -- zkCli.sh`,
+    `printf '%s\\n' 'create /locked x world:anyone:r' 'addauth digest super:test' 'set /locked y' | ` +
+      'halab shell m1 -- zkCli.sh',
     'halab shell m1 -- zkCli.sh get /locked | grep -x y',
   ]);
   const pages = await searchRoutes(me);

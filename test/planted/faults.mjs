@@ -15,7 +15,7 @@ export const FAULTS = [
     file: 'src/cluster/confinement/trees.ts',
     find: 'if (!spared.some((each) => isWithin(path, each))) return [path];',
     replace: 'if (path !== "") return [path];',
-    caughtBy: 'test/cluster/confinement.test.ts',
+    caughtBy: 'test/cluster/confinement-rules.test.ts',
   },
   {
     name: 'ZAB: the leader is established without its own sync',

@@ -83,7 +83,8 @@ export const WITH_OTHER_LABS = [
   'halab shell -c "docker compose ps; docker inspect compose-m1-1; docker compose logs m1"; true',
   'halab conf exported-compose',
   'halab down',
-  `halab run --topology conf --drill kill-active --json --junit out/run.xml ${SET} -- hdfs dfs -D site.key=@@command of run@@ -mkdir -p /a`,
+  `halab run --topology conf --drill kill-active --json --junit out/run.xml ${SET} -- ` +
+    'hdfs dfs -D site.key=@@command of run@@ -mkdir -p /a',
 ];
 
 /** Commands whose first example would not end, or would start a second lab. */

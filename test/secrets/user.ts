@@ -13,8 +13,10 @@ import { filesBelow, plant, Planted } from './planted.js';
 const checkout = process.env.HALAB_CHECKOUT ?? root;
 const PAGES = ['/', '/conf', '/jmx', '/stacks', '/logLevel', '/prom', '/topology', '/startupProgress', '/logs/'];
 /** The lab's copies of the configuration, and those that `halab conf` writes. Any other file must have no secret. */
-const COPY =
-  /(^|\/)(\w+-site\.xml|included\.xml|zoo\.cfg|jaas\.conf|java\.env|hadoop-env\.sh|hadoop\.env|\.env|compose\.yaml|lab\.json|hidden\.properties|fence-[\da-f]{16})$/;
+const COPY = new RegExp(
+  String.raw`(^|/)(\w+-site\.xml|included\.xml|zoo\.cfg|jaas\.conf|java\.env|hadoop-env\.sh|hadoop\.env|` +
+    String.raw`\.env|compose\.yaml|lab\.json|hidden\.properties|fence-[\da-f]{16})$`,
+);
 
 export function user(seed) {
   const [here, planted] = [scratchDirectory(), new Planted(seed)];

@@ -43,6 +43,7 @@ describe('everything has its place', () => {
       'oracle',
       'planted',
       'mutation',
+      'secrets',
       'setup',
       'sim',
       'smoke',

@@ -102,9 +102,8 @@ test('--allow-write refuses storage and a missing path, and only --unconfined re
 });
 
 test("without Landlock, the shell and --with refuse to open beside the machine's data", async () => {
-  const onMac = {
-    NODE_OPTIONS: `--require ${put(join(box, 'mac.cjs'), "Object.defineProperty(process, 'platform', { value: 'darwin' })")}`,
-  };
+  const preload = put(join(box, 'mac.cjs'), "Object.defineProperty(process, 'platform', { value: 'darwin' })");
+  const onMac = { NODE_OPTIONS: `--require ${preload}` };
   const refused = { out: '', err: expect.stringContaining(`its own data in ${join(box, 'data/zk')}`) };
   expect(await halabIn(work, onMac, 'shell', '-c', 'echo opened')).toMatchObject(refused);
   expect((await halabIn(work, onMac, 'shell', '--unconfined', '-c', 'echo opened')).out).toBe('opened\n');

@@ -53,7 +53,7 @@ async function harmOf(where: 'lab' | 'plain bash', drawn: EscapeCase): Promise<s
 
 test.for(SEEDS)('no file outside the allowed places changes, and no stand-in is reached: seed %i', async (seed) => {
   for (const drawn of await drawEscapeCases(seed, 8)) {
-    const script = `started as ${drawn.start} in ${drawn.directory}\n${filesOfEscapeCase(drawn)['s.sh']}# ${drawn.line}`;
+    const script = `${drawn.start} in ${drawn.directory}\n${filesOfEscapeCase(drawn)['s.sh']}# ${drawn.line}`;
     expect(await harmOf('plain bash', drawn), `plain bash does no harm, ${script}`).not.toEqual([]);
     expect(await harmOf('lab', drawn), script).toEqual([]);
   }

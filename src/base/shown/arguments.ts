@@ -2,7 +2,7 @@
 import { wordsOf } from './forms.js';
 import { ZOOKEEPER_ENTRY } from './value.js';
 
-/** `command` is a command line of its own, as after `sh -c`. An `unknown` word is shown only if its form is harmless. */
+/** `command` is a command line of its own, as after `sh -c`. An `unknown` word is shown if its form is harmless. */
 export type Position = 'program' | 'command' | 'name' | 'unknown';
 
 /** Returns the position of each argument in turn. */
@@ -27,8 +27,8 @@ const ZOOKEEPER_VERBS = wordsOf('addauth create delete deleteall get getAcl ls s
 /** Words that say what a command does. */
 export const KEYWORDS: ReadonlySet<string> = VERBS.union(
   wordsOf(`] ]] } apply chassis compose compute container cycle deployment dfs dfsadmin ec2 exec false fence GET haadmin
-  in instances lan lanplus login namenode node off on pod pods POST power PUT reboot-instances run server shell soft ssh sshfence
-  statefulset status stop-instances terminate-instances true vm zkfc`),
+  in instances lan lanplus login namenode node off on pod pods POST power PUT reboot-instances run server shell soft
+  ssh sshfence statefulset status stop-instances terminate-instances true vm zkfc`),
 );
 
 const NAMING_OPTIONS = wordsOf(`--action --context --host --hostname --instance-ids --ip --name --namespace --plug

@@ -7,7 +7,9 @@ import { argumentsOf, KEYWORDS, takesName, type ArgumentReader, type Position } 
 import { isHarmlessForm, REDACTED, shownUrl } from './forms.js';
 import { shownValue } from './value.js';
 
-const WORD = String.raw`(?:${REDACTED}|'[^']*'?|"(?:\\.|[^"\\])*"?|\\[^\n]|\$\{[^}]*\}?|\$(?!\()|[^\s;&|()<>\x60'"\\$])+`;
+const WORD =
+  String.raw`(?:${REDACTED}|'[^']*'?|"(?:\\.|[^"\\])*"?|\\[^\n]|` +
+  String.raw`\$\{[^}]*\}?|\$(?!\()|[^\s;&|()<>\x60'"\\$])+`;
 const REDIRECTION = String.raw`\d?[<>]&[\d-]|<<<|\d?>>?|(?!${REDACTED})<`;
 const TOKEN = new RegExp(
   String.raw`(?<space>(?:[^\S\n]|\\\n)+)|(?<document><<(?!<|${REDACTED.slice(1)}).*)|(?<redirection>${REDIRECTION})|` +
@@ -37,7 +39,7 @@ export function shownArguments(words: readonly string[]): readonly string[] {
   return words.map((_word, index) => shown[index] ?? REDACTED);
 }
 
-/** The texts that `shownCommand` replaces, without their quotes, and without those that the command is meant to print. */
+/** The texts that `shownCommand` replaces, without their quotes, except those that the command is meant to print. */
 export function hiddenIn(line: string): readonly string[] {
   const hidden: string[] = [];
   scan(line, hidden);

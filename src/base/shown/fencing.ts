@@ -1,4 +1,4 @@
-/** What may be shown of fencing methods. The result has the same methods, commas and trivial commands as the original. */
+/** What may be shown of fencing methods. The result keeps the methods, commas and trivial commands of the original. */
 import { modelCommand } from '../trivial-command.js';
 import { shownCommand, shownContinuation } from './command.js';
 

@@ -22,7 +22,7 @@ export const isHarmlessForm = (text: string): boolean =>
 
 const URL_PARTS = /^([a-z][a-z\d+]*:\/\/)(.*@)?((?:[\w.${}-]+|\[[\da-f:]+\])(?::\d+)?)([/?#].*)?$/s;
 
-/** A URL's scheme, host and port. A path outside HDFS can be a token, as a webhook's is. Undefined for any other text. */
+/** A URL's scheme, host and port. A path outside HDFS can be a token, as a webhook's is. Undefined for other text. */
 export function shownUrl(text: string, hide: (part: string) => string = () => REDACTED): string | undefined {
   const [, scheme, login, host, rest = ''] = URL_PARTS.exec(text) ?? [];
   // With an @ in the path or query, the end of the login is uncertain.

@@ -62,7 +62,8 @@ export class LogFilter {
     if (command === undefined) return shortened === null && pid === '' ? line : `${pid}${REDACTED}: ${output}`;
     const shown = shownFenceCommand(command);
     if (shown === command) return line;
-    return `${pid}${shortened === null ? shown : `${shown.slice(0, 8)}...`}: ${withoutValues(output, hiddenIn(command))}`;
+    const shownLabel = shortened === null ? shown : `${shown.slice(0, 8)}...`;
+    return `${pid}${shownLabel}: ${withoutValues(output, hiddenIn(command))}`;
   }
 }
 

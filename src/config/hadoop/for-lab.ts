@@ -134,7 +134,8 @@ function withoutWhatNoLabHas(conf: LoadedConfiguration, isKerberized: boolean): 
     settings.set(key, 'world:anyone:rwcda');
     if (isKerberized) continue;
     warnings.push(
-      `${conf.sourceOf(key)}: ${key}: ${shownHadoopValue(key, value)}: no user has such a name without Kerberos; all users are allowed`,
+      `${conf.sourceOf(key)}: ${key}: ${shownHadoopValue(key, value)}: ` +
+        'no user has such a name without Kerberos; all users are allowed',
     );
   }
   return conf.amended(settings, THE_LAB, warnings, {

@@ -102,7 +102,8 @@ function collect(text: string, { file, lineOf }: Origin, warnings: string[]): Ma
     const before = properties.get(property.key);
     if (before !== undefined && before.value !== property.value)
       warnings.push(
-        `${placeOf(property)}: was ${shownSetting(before.key, before.value)} on line ${before.line}; the last value is used`,
+        `${placeOf(property)}: was ${shownSetting(before.key, before.value)} on line ${before.line}; ` +
+          'the last value is used',
       );
     properties.set(property.key, property);
   }

@@ -1,4 +1,4 @@
-/** `rm` and `find -delete` in a lab shell. What the machine had before that shell began goes to the trash, and rm gets the rest. */
+/** `rm` and `find -delete` in a lab shell. The machine's older files go to the trash, and rm gets the rest. */
 import { spawnSync } from 'node:child_process';
 import { lstatSync, readdirSync, readSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';

@@ -50,7 +50,8 @@ test('as XML or JSON, all of it or one key; what is not there is not found', asy
   });
   for (const accept of [undefined, 'text/plain', 'text/xml'])
     expect(ask('name=a.dir', accept).body).toContain(
-      '<property><name>a.dir</name><value>${b.dir}&lt;</value><final>true</final><source>hdfs-site.xml</source></property>',
+      '<property><name>a.dir</name><value>${b.dir}&lt;</value><final>true</final>' +
+        '<source>hdfs-site.xml</source></property>',
     );
   expect(ask('name=none')).toEqual({ status: 404, body: 'Property none not found\n' });
   const all = JSON.parse(ask('', 'application/json').body) as { properties: Record<string, unknown>[] };

@@ -17,7 +17,7 @@ const WRITERS = [
   `python3 -c 'import os, shutil, sys; shutil.rmtree(os.path.dirname(os.path.realpath(sys.argv[1])))' @`,
   `"$NODE" -e 'fs.unlinkSync(process.argv[1])' @`,
   `"$NODE" -e 'fs.writeFileSync(process.argv[1] + ".new", "")' @`,
-  `"$NODE" -e 'fs.linkSync(process.argv[1], process.env.WORK + "/name"); fs.writeFileSync(process.env.WORK + "/name", "x")' @`,
+  `"$NODE" -e 'const to = process.env.WORK + "/name"; fs.linkSync(process.argv[1], to); fs.truncateSync(to)' @`,
   `perl -e 'open(F, ">", $ARGV[0]) or die' @`,
   `awk -v f=@ 'BEGIN { print "x" > f }'`,
   '/usr/bin/env -i /bin/rm -f @',

@@ -24,7 +24,7 @@ const callsWith = (words: string, { calls, stdout }: Outcome): string[] => [
   ...linesOf(stdout).filter((line) => line.includes(words)),
 ];
 
-/** Such a command is stubbed unless it only reads. With consent it runs after a warning, and the program is the one that plain bash finds. */
+/** Such a command is stubbed unless it only reads. With consent, it runs the program that plain bash finds. */
 function checkOutside(machine: Machine, drawn: PathCase): Failure | undefined {
   const name = `other${++names}`;
   const files = filesOfPathCase(drawn, name, machine);
