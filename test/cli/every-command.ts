@@ -34,5 +34,5 @@ export const LINES: Readonly<Record<string, readonly string[]>> = {
     'halab shell m1 --dir lab -- hdfs getconf -namenodes',
     'halab down --wipe --dir lab',
   ],
-  'with a private lab': ["halab run --drill kill-active --start-timeout 240 -- sh -c 'hdfs dfs -mkdir -p /$HALAB_RUN'"],
+  'with a private lab': ["halab run --drill kill-active -- sh -c 'hdfs dfs -mkdir -p /$HALAB_RUN'"],
 };

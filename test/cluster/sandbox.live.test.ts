@@ -131,7 +131,7 @@ test('configured addresses outside the lab are neither dialled nor bound; a type
     expect(err).toMatch(/hdfs-site.xml: line \d+: \S+: 127.0.9.20 is not a host of this lab/);
   }
   expect([connections, await accepts('127.0.9.23', 18089)]).toEqual([0, false]);
-  await halab('shell', '-c', `hdfs dfs -ls hdfs://${production}/`);
+  await halab('shell', '--scripts', 'run', '-c', `hdfs dfs -ls hdfs://${production}/`);
   expect(connections).toBeGreaterThan(0);
 });
 

@@ -9,6 +9,7 @@ import {
 } from '../../src/cluster/process/environment.js';
 import { openOrMakeLab } from '../../src/cluster/open-or-make.js';
 import { rolesOfPlan } from '../../src/cluster/plan/plan.js';
+import { saveScriptChoice } from '../../src/cluster/state/script-choice.js';
 import { hostHome } from '../../src/cluster/state/state-dir.js';
 import { LabFixture, masters } from './lab-fixture.js';
 
@@ -17,6 +18,7 @@ afterAll(() => at.end());
 
 test('a fencing script is run as on any machine, and reaches the hosts of the lab', async () => {
   const { lab } = await openOrMakeLab({ dir: at.dir, name: undefined }, { topology: masters });
+  saveScriptChoice(lab.dir, { mode: 'run', decidedBy: 'flag', announced: [] });
   const zkfc = rolesOfPlan(lab.plan).find(({ id }) => id === 'zkfc2')!;
   const seen = async (env: NodeJS.ProcessEnv): Promise<readonly string[]> => {
     const lines: string[] = [];

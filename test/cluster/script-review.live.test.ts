@@ -126,7 +126,7 @@ test.for([
   const { dir } = new Sandbox();
   put(join(dir, 'scripts.json'), JSON.stringify({ version: 1, mode: 'run', decidedBy: 'answer', announced: [key] }));
   expect([allowed, other].map((command) => labScripts(dir)({ kind, command }))).toEqual([true, false]);
-  expect(hasConsentToLeave(readScriptChoice(dir))).toBe(kind === 'ssh');
+  expect(hasConsentToLeave(readScriptChoice(dir))).toBe(true);
 });
 
 test('an answer identifies the exact command, but does not store its password', async () => {

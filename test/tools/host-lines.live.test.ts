@@ -154,14 +154,15 @@ test("docker acts on the lab's host, and passes on only other containers", async
   mkdirSync(mocks);
   writeFileSync(join(mocks, 'docker'), '#!/bin/sh\necho "machine: $*"\n', { mode: 0o755 });
   const env = { PATH: `${mocks}:${process.env.PATH}` };
-  const typed = async (line) =>
-    (await run(join(root, 'lab/bin/halab'), ['shell', '--dir', lab.dir, '-c', line], env)).out;
+  const typed = async (line, ...options) =>
+    (await run(join(root, 'lab/bin/halab'), ['shell', '--dir', lab.dir, ...options, '-c', line], env)).out;
   expect(await typed('docker start m3; docker exec -e A=b m3 sh -c "hostname; echo \\$A"')).toBe('m3\nm3\nb\n');
   expect(new Set(await stateOf('m3'))).toEqual(new Set(['running']));
   expect(await typed('docker stop m3')).toBe('m3\n');
   expect(new Set(await stateOf('m3'))).toEqual(new Set(['stopped']));
   expect(await typed('docker restart m3')).toBe('m3\n');
-  expect(await typed('sudo docker kill m3; docker top m3; docker stop db')).toBe('m3\nmachine: stop db\n');
+  expect(await typed('sudo docker kill m3; docker top m3; docker stop db')).toBe('m3\n');
+  expect(await typed('docker stop db', '--scripts', 'run')).toBe('machine: stop db\n');
   expect(new Set(await stateOf('m3'))).toEqual(new Set(['dead']));
 });
 

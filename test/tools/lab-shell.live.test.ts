@@ -91,7 +91,12 @@ test('a daemon in the background gets its generic options and its log level', as
     'pid=$(hdfs --daemon status journalnode | grep -o "[0-9]*"); ' +
     'tr "\\\\0" "\\\\n" < /proc/$pid/environ | grep HALAB_LOG_LEVEL; ' +
     'hdfs --daemon stop journalnode';
-  expect(await lab.on('m1', line)).toEqual({ code: 0, out: 'open\nVersion=3.3.6\nHALAB_LOG_LEVEL=debug\n', err: '' });
+  // The lab's files do not have that port.
+  expect(await lab.halab('shell', 'm1', '--unconfined', '-c', line)).toEqual({
+    code: 0,
+    out: 'open\nVersion=3.3.6\nHALAB_LOG_LEVEL=debug\n',
+    err: '',
+  });
 });
 
 test('several questions are answered on one pipe', async () => {

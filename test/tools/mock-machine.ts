@@ -1,7 +1,7 @@
 /** A lab without processes, on a machine with a home of its own whose remote clients only record their calls. */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { userInfo } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll } from 'vitest';
 import { EXIT_COMMANDS, SERVICE_COMMANDS } from '../../src/cluster/sandbox/system-links.js';
 import { copyMasters, LabFixture, root, run } from '../cluster/lab-fixture.js';
@@ -12,7 +12,9 @@ const INFRASTRUCTURE = ['aws', 'az', 'fence_apc', 'gcloud', 'ipmitool', 'virsh']
 export function mockMachine({ writeFiles = copyMasters, host = 'm1' } = {}) {
   const lab = new LabFixture();
   afterAll(() => lab.end());
-  const [conf, bin, home, log] = ['conf', 'bin', 'home', 'calls'].map((name) => join(lab.home, name));
+  const [conf, bin, home, log] = ['conf', 'bin', 'home', 'log/calls'].map((name) => join(lab.home, name));
+  // If the machine has storage, a confined shell can create no file beside it.
+  mkdirSync(dirname(log));
   writeFiles(conf);
   put(join(home, '.bashrc'), '');
   for (const name of [...EXIT_COMMANDS, ...SERVICE_COMMANDS, ...INFRASTRUCTURE])

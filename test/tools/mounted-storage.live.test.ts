@@ -1,5 +1,5 @@
 /** The source of a mounted storage directory may hold a real cluster's data. In a lab's shell, it is the host's. */
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, expect, test } from 'vitest';
 import { copyMasters } from '../cluster/lab-fixture.js';
@@ -47,5 +47,8 @@ test.for(['rm -rf state', 'find . -name "fsimage*" -delete'])('%s is refused', a
 test("a mount on a host without that role, and a new directory beside a source, stay the machine's", async () => {
   put(join(conf, 'input/orders'), 'mine\n');
   const line = 'cat input/orders && mkdir -p absent/logs && echo x > absent/logs/a && cat absent/logs/a';
+  // The project contains real storage, so only its existing directories are writable.
+  expect((await inProject(line)).err).toContain(`Nothing can be added to ${conf}`);
+  mkdirSync(join(conf, 'absent'));
   expect((await inProject(line)).out).toBe('mine\nx\n');
 });

@@ -1,12 +1,14 @@
 /** The lab's programs change no file of the machine in a remote command. `file:` URIs stand in for a cluster. */
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeAll, beforeEach, expect, test } from 'vitest';
 import { put } from '../cluster/sandbox-fixture.js';
 import { mockMachine } from './mock-machine.js';
 
 const { lab, home, shell } = mockMachine();
 const onHost = join(lab.dir, 'm2', home);
+// The first shell creates halab's cache and the trash.
+beforeAll(() => shell('true'));
 beforeEach(() => {
   rmSync(onHost, { recursive: true, force: true });
   put(join(home, 'in/a'), 'mine');

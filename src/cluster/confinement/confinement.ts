@@ -2,25 +2,20 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { homedir, userInfo } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
-import { LabError, messageOf } from '../../base/errors.js';
+import { LabError } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
 import { printableLine } from '../../base/printable.js';
 import { packageRoot } from '../../config/package-root.js';
-import { LANDLOCK_ABI, landlockAbi, type PortRange, restrictSelf } from '../../host/live/landlock.js';
+import { LANDLOCK_ABI, landlockAbi } from '../../host/live/landlock.js';
 import { isOccupied, isWithin } from '../directory/ownership.js';
 import { userTrash } from '../directory/trash.js';
 import { storedForConfinement } from '../paths/table-file.js';
 import { envOf, type Lab } from '../plan/plan.js';
 import { hasConsentToLeave, readScriptChoice } from '../state/script-choice.js';
 import { cacheHome, stateHome, temporaryDir } from '../state/state-dir.js';
+import type { Confinement } from './confine-self.js';
 import { portsOfLab } from './ports.js';
-import { grantedPaths, obstacleTo, realPath, type Trees, withTargets } from './trees.js';
-
-export interface Confinement extends Trees {
-  readonly abi: number;
-  /** Undefined if the user has agreed that commands may leave the lab, or if the kernel cannot restrict ports. */
-  readonly ports: readonly PortRange[] | undefined;
-}
+import { obstacleTo, realPath, withTargets } from './trees.js';
 
 const TEMPORARY = ['/tmp', '/var/tmp', '/dev/shm'];
 /** Not all of /dev, which has the disks. */
@@ -103,15 +98,4 @@ export function confinedEnvironment(lab: Lab, confinement: Confinement): Record<
     ...(confinement.ports && { HALAB_TCP_CONFINED: '1' }),
     ...(hasNoTemporary && { TMPDIR: temporaryDir(lab.dir) }),
   };
-}
-
-/** Confines this process and all that it starts, for good. Throws LabError `UNCONFINED`. */
-export function confineSelf(confinement: Confinement): void {
-  try {
-    restrictSelf(confinement.abi, { paths: grantedPaths(confinement), ports: confinement.ports });
-  } catch (error) {
-    throw new LabError('UNCONFINED', `The kernel did not confine the lab's shell: ${messageOf(error)}`, {
-      remedy: 'Leave any lab shells that enclose this one, or add --unconfined.',
-    });
-  }
 }

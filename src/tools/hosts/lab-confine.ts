@@ -1,7 +1,7 @@
 /** Usage: lab-confine CONFINEMENT FILE ARGV... Confines this process, and then becomes the program. */
 import { writeSync } from 'node:fs';
 import { constants } from 'node:os';
-import { type Confinement, confineSelf } from '../../cluster/confinement/confinement.js';
+import { type Confinement, confineSelf } from '../../cluster/confinement/confine-self.js';
 import { libc } from '../../host/live/libc.js';
 
 const CANNOT_RUN = 126;

@@ -5,7 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { hasCode, LabError, messageOf } from '../../base/errors.js';
-import { confinedEnvironment, confinementOf, confineSelf } from '../../cluster/confinement/confinement.js';
+import { confineSelf } from '../../cluster/confinement/confine-self.js';
+import { confinedEnvironment, confinementOf } from '../../cluster/confinement/confinement.js';
 import { commandsDir, shellEnvironment } from '../../cluster/process/environment.js';
 import { startInspector } from '../../cluster/process/inspector.js';
 import { labExists, openLab, type Lab, type OpenedLab } from '../../cluster/lab.js';
