@@ -34,6 +34,8 @@ export interface CommandOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Without `host`: any program is an outside client. */
   readonly isOutside?: boolean;
+  /** The user wrote it, so a live lab confines it like the lab shell. */
+  readonly isConfined?: boolean;
   /** Aborting kills the command and its background processes, also after it has exited. */
   readonly signal?: AbortSignal;
 }

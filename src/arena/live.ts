@@ -190,8 +190,7 @@ export function openLiveArena(
         signal === undefined
           ? run(words, variables, stdin, onOutput)
           : import('./abortable-command.js').then((it) => it.runAbortable(words, variables, { ...options, signal }));
-      // haadmin writes no file, and an outage may be waiting for it.
-      if (argv[0] === 'hdfs' && argv[1] === 'haadmin') return launch(argv, env);
+      if (!options.isConfined) return launch(argv, env);
       return (await import('./confined-command.js')).runConfined(whole, argv, env, launch, onOutput);
     },
     listen(listener) {

@@ -47,6 +47,8 @@ export async function runCommand(
   const timer = timeoutMs === undefined ? undefined : arena.clock.after(Math.min(timeoutMs, LONGEST_TIMER_MS), expire);
   try {
     const result = await arena.command(shell ? ['bash', '-c', '--', line] : words, {
+      // haadmin writes no file, and an outage may be waiting for it.
+      isConfined: words[0] !== 'hdfs' || words[1] !== 'haadmin',
       ...(on !== undefined && { host: on }),
       ...(stdin !== undefined && { stdin }),
       ...(shell && { isOutside }),
