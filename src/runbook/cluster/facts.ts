@@ -1,6 +1,6 @@
 /** Decides the preconditions that can be seen from outside. Without evidence, the answer is `unknown`. */
 import { isMajority } from '../../base/zxid.js';
-import { keySet, nameserviceIds, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
+import { getSuffixed, keySet, nameserviceIds, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import type { RoleState } from '../../observe/cluster-state.js';
 import type { Fact } from '../vocabulary.js';
 import { type ClusterView, daemonsOf, isDown, isHeld, quorumJournalOf, type Seen, type Settled } from './view.js';
@@ -142,8 +142,10 @@ const DECIDERS: Readonly<Record<Fact, (question: Question) => Verdict>> = {
     return isListed ? yes(stateOf(seen)) : no(`${stateOf(seen)}, but is not in OBSERVER_IDS`);
   }),
   'zkfc-runs': onHosts('zkfc', (seen) => (seen.state.answers ? yes(`${nameOf(seen)} answers`) : silent(seen))),
-  'fencing-is-configured': ({ values }) =>
-    values.FENCING_METHODS ? yes(`it is set ${FROM_FILES}`) : unknown(`it is not set ${FROM_FILES}`),
+  'fencing-is-configured': ({ view }) =>
+    getSuffixed(view.conf, 'dfs.ha.fencing.methods', view.target.map.nameservice)?.trim()
+      ? yes(`it is set ${FROM_FILES}`)
+      : unknown(`it is not set ${FROM_FILES}`),
   'old-active-is-down': ({ view, values }) => {
     const old = daemonsOf(view, 'namenode').find(({ nameNodeId }) => nameNodeId === values.ACTIVE_ID);
     if (old === undefined) return unknown('ACTIVE_ID is not set');

@@ -103,6 +103,7 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
   const [first] = daemonsOf(view, 'namenode');
   const journalDir = directoryOf(view, 'dfs.journalnode.edits.dir', (it) => journalNodeConfigFrom(it).editsDir);
   const shared = written(view, SHARED_EDITS, first?.nameNodeId);
+  const methods = getSuffixed(conf, 'dfs.ha.fencing.methods', nameservice)?.trim();
   const hosts = { ...journalHosts(runbook, view, given), ...given };
   return defined({
     NAMESERVICE: nameservice,
@@ -118,8 +119,8 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
         .map(({ path }) => path)
         .join(','),
     ),
-    FENCING_METHODS:
-      shownFencingMethods(getSuffixed(conf, 'dfs.ha.fencing.methods', nameservice)?.trim() ?? '') || undefined,
+    // A property with a hidden argument must not be pasted, so such a value stays a variable.
+    FENCING_METHODS: methods && shownFencingMethods(methods) === methods ? methods : undefined,
     ZK_QUORUM: written(view, 'ha.zookeeper.quorum'),
     SHARED_EDITS: shared,
     NEW_SHARED_EDITS: movedEdits(shared, hosts),

@@ -74,7 +74,7 @@ function planOf(runbook: Runbook): Readonly<Record<string, string>> {
     STANDING: stepsOf(runbook)
       .flatMap(({ number }) => (number > numbered.length ? number : []))
       .join(' '),
-    SETTINGS_NEED: [...new Set(wanted)].join(' '),
+    SETTINGS_NEED: [...new Set(wanted)].filter((name) => name !== 'FENCING_METHODS').join(' '),
     VARIABLES: used.filter((name) => !variablesFrom('none').includes(name)).join(' '),
     CHOICES: runbook.choices.map(({ name }) => name).join(' '),
     AT_START: own('start'),

@@ -140,10 +140,22 @@ export function stepFunctions(steps: readonly NumberedStep[]): readonly string[]
   return [...functions, ...[...shared].map(([text, name]) => definition(name, text))];
 }
 
+/** The present fencing methods may have a password, so the script neither keeps nor prints them. */
+function wantsLines(key: string, value: string): string {
+  const added = /^\$FENCING_METHODS\n(\S+)$/.exec(value)?.[1];
+  if (added === undefined) return `wants ${quotedText(key)} ${quotedText(value)}`;
+  return [
+    "local id=''",
+    '! contains "$NAMENODE_HOSTS" "$THIS_HOST" || id=$(counterpart "$THIS_HOST" "$NAMENODE_HOSTS" "$NAMENODE_IDS")',
+    `[[ $(setting ${quotedText(key)} "$id" | tr -d '[:space:]') == *${quotedText(added)} ]] ||`,
+    `  echo ${quotedText(`  ${added}, as the last line of ${key}`)}`,
+  ].join('\n');
+}
+
 /** The function that lists what the `configure` step wants. */
 export function settingsFunction(step: RunbookStep | undefined): string {
   if (step?.kind !== 'configure') return '';
-  const wants = Object.entries(step.settings).map(([key, value]) => `wants ${quotedText(key)} ${quotedText(value)}`);
+  const wants = Object.entries(step.settings).map(([key, value]) => wantsLines(key, value));
   if (step.on === 'any') return definition('settings', wants.join('\n'));
   return `${definition('own_settings', wants.join('\n'))}\nsettings() { for_each_namenode own_settings; }`;
 }

@@ -26,7 +26,7 @@ const SOURCES: Readonly<Record<Variable, Source>> = {
   ZK_QUORUM: 'start',
   BACKUP_DIR: 'start',
   SEGMENT: 'start',
-  FENCING_METHODS: 'start',
+  FENCING_METHODS: 'none',
   NEW_HOST: 'start',
   NEW_ID: 'start',
   NEW_RPC: 'start',

@@ -254,3 +254,14 @@ test('a daemon that only the runbook may start gets no command', () => {
     wayBackIn(out),
   ]).toEqual([['m1', 'm2', 'm3'], []]);
 });
+
+test('unblock-fencing waits for the fallback, and neither prints nor keeps the present methods', () => {
+  const cluster = new StubCluster('unblock-fencing');
+  cluster.remove('m1/run/namenode');
+  const waiting = cluster.follow('m2', 'ACTIVE_ID=nn1');
+  expect(waiting.out).toContain('shell(/bin/true), as the last line of dfs.ha.fencing.methods');
+  cluster.write('fencing', `${cluster.read('fencing')}\n  shell(/bin/true)\n`);
+  const { all } = cluster.follow('m2', '--continue last');
+  expect(cluster.calls).toContain('m2 start zkfc');
+  expect(waiting.all + all + cluster.type('m2', 'grep -r "" m2/.runbook').out).not.toContain('Hunter2');
+});

@@ -32,6 +32,7 @@ export class StubCluster {
     this.write(`${whole.id}.sh`, scriptOf(whole, { WAIT: '0', LONG_WAIT: '0', ...values }));
     const files = { active: 'nn1', safemode: 'OFF', txid: '1', missing: '0', free: '9000000', calls: '' };
     for (const [path, text] of Object.entries(files)) this.write(path, text);
+    this.write('fencing', 'shell(ipmitool -P Hunter2 power off)\n');
     this.write('breadcrumb', 'nn1 Sat Jan 01 00:00:00 UTC 2000\n');
     mkdirSync(join(this.root, 'bin'));
     for (const name of PROGRAMS) symlinkSync(join(import.meta.dirname, 'stub.bash'), join(this.root, 'bin', name));

@@ -25,6 +25,7 @@ getconf() {
     dfs.journalnode.http-address) echo 0.0.0.0:8480 ;;
     dfs.namenode.shared.edits.dir) echo 'qjournal://m1;m2;m3/ns1' ;;
     dfs.nameservices) echo ns1 ;;
+    dfs.ha.fencing.methods) cat "$CLUSTER/fencing" ;;
     dfs.namenode.resource.du.reserved) echo 100m ;;
     ha.zookeeper.parent-znode) echo /hadoop-ha ;;
     dfs.http.policy) echo HTTP_ONLY ;;
