@@ -251,7 +251,7 @@ export const FAULTS = [
   {
     name: 'lab shell: a second terminal removes storage from the table',
     file: 'src/cluster/paths/table-file.ts',
-    find: "...stored(lab, 'storage')",
+    find: '...stored(lab).storage',
     replace: '',
     caughtBy: 'test/cluster/path-table.test.ts',
   },
