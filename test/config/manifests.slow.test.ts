@@ -210,7 +210,7 @@ describe('errors', () => {
     [`${head}  hdfs-site.xml: >\n    <configuration>\n    <property>\n    a & b</property>\n`, /line 8: an & that/],
     [
       `${head}  hdfs-site.xml: "<configuration>\\n\\n\\n\\\n    <a>&x;</a></configuration>"\n`,
-      /line 6: the entity &x;/,
+      /line 6: the entity &<redacted>; is not declared/,
     ],
     [`${head}  hdfs-site.xml: |\n    <configuration/>\n   x: y\n`, /line 7: /],
     [`${head}  hdfs-site.xml: *site\n`, /line 5: the alias \*site has no anchor/],
