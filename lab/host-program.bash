@@ -29,7 +29,7 @@ function _halab_exec {
   case $_halab_name in
     rm) _halab_load trash; _halab_trash_rm "$@" ;;
     find) [[ " $* " != *' -delete '* ]] || { _halab_load trash; _halab_trash_find "$@"; } ;;
-    cp | dd | install | ln | mkdir | mv | sed | tee | touch | truncate)
+    cp | dd | install | ln | mkdir | mv | sed | ssh-keygen | tee | touch | truncate)
       [[ -z ${HALAB_WRITABLE-} || $# == 0 ]] || { _halab_load denied; _halab_run_if_denied "$@"; }
       ;;
   esac

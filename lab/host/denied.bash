@@ -34,12 +34,14 @@ function _halab_expand {
 # _halab_check_command TEXT: before bash runs it, checks its redirections, and the spared paths in an interpreter's code.
 function _halab_check_command {
   local _halab_text=$1 _halab_word _halab_code='^[^ ]*(python|perl|ruby|node|NODE)[0-9."]* .*-[ce] '
-  local _halab_last=$' [0-9&]?(>[>|]? |[<>]&|< )(("[^"]*"|\'[^\']*\'|[^ "\'])+)$' _halab_path=$'[ "\'(>](/[^ "\';)]+)(.*)'
+  local _halab_last=$' [0-9&]?(>[>|]? |[<>]&|< )(("[^"]*"|\'[^\']*\'|[^ "\'])+)$' _halab_path='[ (>,\](/[^ ;),\]+)(.*)'
   # Bash prints the redirections last.
   while [[ $_halab_text =~ $_halab_last ]]; do
     _halab_text=${_halab_text%"${BASH_REMATCH[0]}"}
     [[ ${BASH_REMATCH[1]} != '>'*' ' ]] || ! _halab_expand "${BASH_REMATCH[2]}" || _halab_suspect "$_halab_word"
   done
+  _halab_expand "$_halab_text"
+  _halab_text=$_halab_word
   [[ ! $1 =~ $_halab_code ]] || while [[ $_halab_text =~ $_halab_path ]]; do
     _halab_text=${BASH_REMATCH[2]}
     _halab_word=${BASH_REMATCH[1]}
@@ -54,6 +56,7 @@ function _halab_run_if_denied {
   local word status
   case $_halab_name in
     cp | install | ln) _halab_suspect "${!#}" ;;
+    ssh-keygen) _halab_suspect ~/.ssh/id_rsa ;;
     dd) for word; do [[ $word != of=* ]] || _halab_suspect "${word#of=}"; done ;;
     sed) [[ " $*" != *' -i'* ]] || _halab_suspect "${!#}" ;;
     *) for word; do [[ $word == -* ]] || _halab_suspect "$word"; done ;;

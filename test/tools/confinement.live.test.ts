@@ -71,6 +71,14 @@ describe('a denied write', () => {
     expect([code, readFileSync(myid, 'utf8')]).toEqual([1, 'real']);
   });
 
+  test.for([
+    [`ssh-keygen -q -N '' -f ~/.ssh/new`, 'needs no keys'],
+    [`"$HALAB_NODE" -e 'fs.truncateSync("${myid}")'; true`, `"$HALAB_ROOT"${myid}\n`],
+    [`B=${box}; "$HALAB_NODE" -e "fs.truncateSync(\\"$B/data/zk/myid\\", 0)"; true`, `"$HALAB_ROOT"${myid}\n`],
+  ])('to a protected path is explained: %s', async ([line, advice]) => {
+    expect((await shell(line)).err).toContain(advice);
+  });
+
   test('beside ~/.ssh names the places that work', async () => {
     const { err } = await halabIn(home, { TMPDIR: home }, 'shell', 'm1', '-c', 'echo x > new');
     expect(err).toContain(`because it contains ${home}/.ssh`);
