@@ -31,11 +31,14 @@ import { type DrillChoice, type SelectedDrill, selectDrills } from './client-tes
 import { timedByCalls } from './client-test-window.js';
 import { runLive } from './drill-live.js';
 import type { Environment } from './types.js';
+import { replacedKeys } from '../base/replaced-keys.js';
+import { withProfileInForce } from '../drill/file/profile.js';
+import { allowanceOf, withAllowance } from './client-test-timers.js';
 
 export interface ClientTestOptions extends DrillChoice {
   /** The environment that the command and the labs start from. */
   readonly env: Environment;
-  /** Time limit for one run of the command (default: 60 s). */
+  /** Time limit for one run of the command (default: 60 s, and more if the timers are longer). */
   readonly timeoutMs?: number | undefined;
   /** Replaces each drill's topology: a topology file or a configuration directory. */
   readonly topology?: string | undefined;
@@ -66,15 +69,18 @@ export async function testClient(command: readonly string[], options: ClientTest
       remedy: 'Give a topology file, or a directory with core-site.xml and hdfs-site.xml.',
     });
   const { selected, excluded } = selectDrills(options);
-  const drills = selected.map((each) => ({ ...each, drill: withShape(forClient(each, options), options.shape ?? {}) }));
+  const drills = selected.map((each) => ({ ...each, drill: forClient(each, options) }));
   if (options.dir !== undefined && drills.length > 1)
     throw new LabError('USAGE', '--dir keeps the lab of a single drill.', { remedy: 'Omit it, or name one drill.' });
   const results: ClientDrillResult[] = [];
   const notRun: NotRun[] = [];
-  for (const { drill, expectedToFail, isOfSet } of drills) {
+  for (const { drill, expectedToFail, isOfSet, isBundled } of drills) {
     options.signal?.throwIfAborted();
     options.onStart?.(drill);
-    const ran = await runOne(drill, command, options).catch((error: unknown) => {
+    const allowanceMs = await allowanceOf(drill, options.env);
+    const timed = isBundled ? withAllowance(drill, allowanceMs) : drill;
+    const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS + allowanceMs;
+    const ran = await runOne(timed, command, timeoutMs, options).catch((error: unknown) => {
       // Only a drill that a set has brought in may be left out.
       if (!isOfSet) throw error;
       notRun.push(notRunOf(error));
@@ -102,7 +108,7 @@ export async function testClient(command: readonly string[], options: ClientTest
 }
 
 /** The drill without its own workload, on the user's cluster, healed at the end. */
-function forClient({ drill, isBundled }: SelectedDrill, { topology, profile }: ClientTestOptions): Drill {
+function forClient({ drill, isBundled }: SelectedDrill, { topology, profile, shape = {} }: ClientTestOptions): Drill {
   if (drill.begin !== 'settled')
     throw new LabError(
       'USAGE',
@@ -111,14 +117,18 @@ function forClient({ drill, isBundled }: SelectedDrill, { topology, profile }: C
         remedy: 'Choose a drill with `begin: settled`, such as those of --drill clients.',
       },
     );
-  return {
-    ...drill,
+  // The profile of a bundled drill is meant for the default cluster.
+  const { namesProfile, ...unnamed } = drill;
+  const moved = withProfileInForce({
+    ...unnamed,
+    ...((profile !== undefined || (namesProfile && !isBundled)) && { namesProfile: true }),
     topology: topology === undefined ? drill.topology : { kind: 'named', name: resolve(topology) },
     profile: profile ?? drill.profile,
     workload: { hdfs: undefined, files: undefined, ensemble: undefined },
     expectations: expectationsForClient(drill.expectations, isBundled),
     heals: true,
-  };
+  });
+  return withProfileInForce(withShape(moved, shape));
 }
 
 /** Ends a drill before its first step. */
@@ -127,9 +137,10 @@ class HealthyRunError extends Error {}
 async function runOne(
   drill: Drill,
   command: readonly string[],
+  timeoutMs: number,
   options: ClientTestOptions,
 ): Promise<Omit<ClientDrillResult, 'expectedToFail'>> {
-  const { env, dir, signal, onNotice: notice = () => {}, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
+  const { env, dir, signal, onNotice: notice = () => {} } = options;
   const startedAtMs = Date.now();
   const runs: CommandRun[] = [];
   const steps: BegunStep[] = [];
@@ -237,6 +248,7 @@ async function runOne(
       effects,
       drill: result,
     }),
+    ...replacedKeys(drill.replacedByProfile),
     ...(result?.notTested && { notTested: result.notTested }),
     ...(result?.outside && { outside: result.outside }),
     startedAtMs,

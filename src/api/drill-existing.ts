@@ -9,7 +9,7 @@ import { userName } from '../cluster/plan/surroundings.js';
 import { labCommand } from '../cluster/state/lab-command.js';
 import { inTurn } from '../cluster/take-turns.js';
 import { mayDestroyData } from '../drill/destructive.js';
-import type { Drill } from '../drill/file/drill.js';
+import { isBundledCluster, type Drill } from '../drill/file/drill.js';
 import { rejoinQuorum, removeWrites, restart } from '../drill/kill-active/restore.js';
 import { checkRunnable } from '../drill/runner/runnable.js';
 import { stepText } from '../drill/runner/words.js';
@@ -17,6 +17,7 @@ import { rolesOf } from '../observe/cluster-state.js';
 import type { RunResult } from '../report/result.js';
 import { runRecorded, type LiveOptions } from './drill-live.js';
 import { shownHadoopValue } from '../config/hadoop/shown.js';
+import { replacedInLab } from '../cluster/replaced-by-profile.js';
 
 interface ExistingOptions extends LiveOptions {
   readonly nameservice?: string | undefined;
@@ -53,7 +54,8 @@ async function runAlone(drill: Drill, lab: Lab, options: ExistingOptions): Promi
       remedy: `Nothing was changed. \`${labCommand(lab, 'status')}\` shows the stopped roles and the faults.`,
     });
   const differences = differencesOf(drill, await arena.configuration());
-  if (drill.profile !== profile) differences.unshift(`profile ${drill.profile} (the lab has ${profile})`);
+  if (drill.profile !== profile && (drill.namesProfile || isBundledCluster(drill.topology)))
+    differences.unshift(`profile ${drill.profile} (the lab has ${profile})`);
   if (differences.length > 0) {
     const written = `The drill was written for ${differences.join('; ')}.`;
     notice(`warning: the lab keeps its own settings, so expectations may fail. ${written}`);
@@ -66,6 +68,7 @@ async function runAlone(drill: Drill, lab: Lab, options: ExistingOptions): Promi
   const applied: Drill = {
     ...drill,
     profile,
+    replacedByProfile: replacedInLab(lab.plan),
     topology: { kind: 'named', name: source },
     overrides: { hadoop: [], zoo: [], unset: [] },
   };

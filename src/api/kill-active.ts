@@ -11,13 +11,14 @@ import { userName } from '../cluster/plan/surroundings.js';
 import { labCommand } from '../cluster/state/lab-command.js';
 import { runsDir } from '../cluster/state/state-dir.js';
 import { inTurn } from '../cluster/take-turns.js';
-import { runKillRounds, type Rounds, type RoundsOptions } from '../drill/kill-active/rounds.js';
+import { runKillRounds, type Rounds, type RoundsRequest } from '../drill/kill-active/rounds.js';
 import { leftOutWarning, refreshPaths } from '../cluster/paths/report.js';
 import { openRecording } from '../recorder/recording.js';
 import { findCrlf } from './line-ends.js';
+import { replacedInLab } from '../cluster/replaced-by-profile.js';
 
 export interface KillActiveOptions
-  extends Pick<RoundsOptions, 'target' | 'command' | 'rounds' | 'limitMs' | 'say' | 'signal' | 'onInterrupted'> {
+  extends Pick<RoundsRequest, 'target' | 'command' | 'rounds' | 'limitMs' | 'say' | 'signal' | 'onInterrupted'> {
   /** Required in a federated lab. */
   readonly ns: string | undefined;
   readonly onRecording: (id: string) => void;
@@ -53,6 +54,7 @@ async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOp
     ...options,
     command: command && { ...command, findCrlf: (output) => findCrlf(command.line, output) },
     profile: chosenProfile(lab.plan),
+    replacedByProfile: replacedInLab(lab.plan),
     source,
     others,
     lossCauseOf,

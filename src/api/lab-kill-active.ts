@@ -12,8 +12,10 @@ import type { KillActiveOptions } from './types.js';
 
 export async function killActive(lab: Lab, options: KillActiveOptions): Promise<KillActiveResult> {
   const target = checkChoice('target', options.target ?? 'active', Object.keys(TARGETS) as KillTarget[]);
-  const limitMs = Math.ceil(millisecondsOf(options.timeout ?? '2m', 'timeout'));
-  if (limitMs <= 0) throw new LabError('USAGE', `timeout ${options.timeout}: expected a duration above zero`);
+  const timeout = options.timeout ?? undefined;
+  const limitMs = timeout === undefined ? undefined : Math.ceil(millisecondsOf(timeout, 'timeout'));
+  if (limitMs !== undefined && limitMs <= 0)
+    throw new LabError('USAGE', `timeout ${options.timeout}: expected a duration above zero`);
   const outcome = await killActiveIn(lab, {
     target,
     command: killCommandOf(

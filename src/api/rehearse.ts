@@ -23,9 +23,12 @@ import { refuseExistingLab } from './drill-live.js';
 import { openPrivateLab } from './private-lab.js';
 import type { RehearseOptions } from './run-types.js';
 import { defaultEnvironment } from './start-lab.js';
+import { timerAllowanceMs } from '../config/timer-allowance.js';
 
 const UP_LIMIT_MS = 300_000;
-const WAITS = { conditionMs: 180_000, resultMs: 180_000 };
+/** For Apache's default timeouts. */
+const WAIT_MS = 180_000;
+const SAFE_MODE_EXTENSION = 'dfs.namenode.safemode.extension';
 
 interface InternalOptions extends RehearseOptions {
   /** Replaces `scripts`. */
@@ -55,11 +58,15 @@ export async function rehearse(
   plan: (file: RunbookFile, stage: Stage) => Plan = planOf,
 ): Promise<Rehearsal> {
   const { dir, signal, onProgress, onWarning: notice = () => {}, env = defaultEnvironment() } = options;
-  const { consent = { mode: options.scripts ?? 'stub', warn: notice }, waits = WAITS, programs } = options;
+  const { consent = { mode: options.scripts ?? 'stub', warn: notice }, programs } = options;
   signal?.throwIfAborted();
   refuseExistingLab(dir, env, 'A rehearsal');
   const { site, source, runtimes: ofTopology } = await readSite(file, { ...options, env });
   const { upgrade: releases } = site;
+  const { conf } = site.drafted.cluster;
+  const extensionMs = conf.sourceOf(SAFE_MODE_EXTENSION) === 'default' ? 0 : conf.getTimeMs(SAFE_MODE_EXTENSION);
+  const waitMs = WAIT_MS + timerAllowanceMs(conf, 'production') + extensionMs;
+  const { waits = { conditionMs: waitMs, resultMs: waitMs } } = options;
   const files = new LabFiles(source, site);
   const known = siteValues(site);
   const filled = (settings: Settings): Settings => {

@@ -8,6 +8,9 @@ import { millisecondsOf } from './faults.js';
 import { openPrivateLab, type PrivateLabOptions } from './private-lab.js';
 import { runningLab } from './running-lab.js';
 import type { Environment, RunningLab, StartLabOptions } from './types.js';
+import { replacedLines } from '../base/replaced-keys.js';
+import { chosenProfile } from '../cluster/plan/plan.js';
+import { replacedInLab } from '../cluster/replaced-by-profile.js';
 
 const START_TIMEOUT = '2m';
 
@@ -59,6 +62,8 @@ export async function startLabWith(
       owned.described,
     );
     if (line !== undefined) notice(line);
+    const { plan } = owned.lab;
+    warnings.push(...replacedLines(chosenProfile(plan), replacedInLab(plan)));
     signal?.throwIfAborted();
     return runningLab(owned, {
       env: clientEnvironment(owned.lab, owned.described, options.env ?? process.env, active),

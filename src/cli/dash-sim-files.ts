@@ -15,6 +15,8 @@ import type { DrillHeader, SavedDrill } from '../dashboard/sim/drill.js';
 import { parseDrill } from '../drill/file/drill.js';
 import { shapeOf, type ShapeOptions } from './shape-options.js';
 import { shownHadoopValue } from '../config/hadoop/shown.js';
+import { replacedLines } from '../base/replaced-keys.js';
+import { replacedByProfile } from '../cluster/replaced-by-profile.js';
 
 export interface SimFilesOptions extends ShapeOptions {
   readonly profile?: Profile;
@@ -57,7 +59,9 @@ export async function openSimFiles(given: string | undefined, options: SimFilesO
     const drafted = names.length === 1 ? whole : await draftPlan(path, { ...overrides, keys: { hadoop: alone } });
     const isCopied = changesCounts(shape) || shape.manualFailover === true;
     const config = isCopied ? { hadoop: alone } : { hadoop: { ...shape.config, ...alone }, zoo: shape.zoo ?? {} };
-    const warnings = [...whole.warnings];
+    const profile = source?.profile ?? drafted.draft.profile;
+    const replaced = replacedByProfile(profile, { topology, overridden: source?.setKeys ?? [] });
+    const warnings = [...whole.warnings, ...replacedLines(profile, replaced)];
     if (names.length > 1 && options.ns === undefined)
       warnings.push(`The simulator runs one nameservice: ${ns}. Select another with --ns.`);
     if (whole.runtimes !== undefined)
@@ -67,7 +71,7 @@ export async function openSimFiles(given: string | undefined, options: SimFilesO
       warnings,
       topology,
       remove,
-      profile: source?.profile ?? drafted.draft.profile,
+      profile,
       config: Object.fromEntries(Object.entries(config).filter(([, keys]) => Object.keys(keys).length > 0)),
       copy: isCopied ? scratch : undefined,
     };

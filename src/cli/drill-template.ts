@@ -7,7 +7,7 @@ lesson: |
   Describe what this drill demonstrates.
 
 topology: book          # or fast, the path of a topology or configuration directory, or {nameNodes: 3}
-profile: fast           # or production, for Apache's default timers
+# profile: production   # the timers of the files. Default: fast on book, and your timers on your own files
 # config: {hadoop: {ha.zookeeper.session-timeout.ms: 4000}, zoo: {tickTime: 500}}
 # workload: {hdfs: {lanes: 2, every: 20ms, client: configured}, ensemble: {}}
 

@@ -2,7 +2,7 @@
 import type { Arena } from '../arena/arena.js';
 import type { ScriptMode } from '../base/user-script.js';
 import type { LabStatus } from '../cluster/status.js';
-import type { Rounds, RoundsOptions } from '../drill/kill-active/rounds.js';
+import type { Rounds, RoundsRequest } from '../drill/kill-active/rounds.js';
 import type { ClusterState } from '../observe/cluster-state.js';
 import type { Readiness } from '../readiness/readiness.js';
 import type { FileReview } from '../report/not-rehearsed.js';
@@ -37,7 +37,7 @@ export interface Cluster {
   /** Finds the errors in a live lab's files that the lab does not reproduce. */
   reviewFiles?(): Promise<FileReview>;
   killActive(
-    options: Pick<RoundsOptions, 'target' | 'command' | 'rounds' | 'limitMs' | 'onInterrupted'>,
+    options: Pick<RoundsRequest, 'target' | 'command' | 'rounds' | 'limitMs' | 'onInterrupted'>,
   ): Promise<Rounds>;
   close(): Promise<void>;
 }

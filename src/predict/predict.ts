@@ -23,6 +23,8 @@ import { scaleOf } from './scale.js';
 import { readSubject, type Subject } from './subject.js';
 import { timingOf } from './timing.js';
 import { parseVariation, withValue } from './vary.js';
+import { replacedLines } from '../base/replaced-keys.js';
+import { replacedByProfile } from '../cluster/replaced-by-profile.js';
 
 /** Callbacks that receive the parts of a prediction as soon as they are known. */
 export interface PredictListener {
@@ -93,8 +95,10 @@ export async function predict(options: PredictOptions): Promise<Report> {
   );
   const isStandalone = drafted !== undefined && drafted.ensemble.servers.length < 2;
   const failures = automatic.filter((name) => !isStandalone || name !== 'zookeeper-leader-killed');
+  const profileInForce = drafted?.draft.profile ?? profile ?? 'production';
   const notes = [
     ...subject.notes,
+    ...replacedLines(profileInForce, replacedByProfile(profileInForce, { topology: source })),
     ...(/^\d+\.\d+\./.test(options.hadoop ?? '') && options.hadoop !== hadoop
       ? [`the defaults of Hadoop ${hadoop} are used for ${options.hadoop}`]
       : []),
@@ -142,7 +146,7 @@ export async function predict(options: PredictOptions): Promise<Report> {
     nameservice,
     hadoop,
     scale,
-    profile: drafted?.draft.profile ?? profile ?? 'production',
+    profile: profileInForce,
     hosts: drafted?.draft.hosts.length ?? 0,
     runs,
     seed,

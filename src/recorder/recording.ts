@@ -18,6 +18,7 @@ import type { Entry } from './entry.js';
 import { Gatherer, RECORDING_LIMITS, type RecordingLimits } from './gather.js';
 import { prune, RETENTION, type Retention } from './retention.js';
 import { writeRunFile, type Progress, type RunFile, type RunMeta, type RunSummary } from './run-file.js';
+import { replacedKeys } from '../base/replaced-keys.js';
 
 export interface Recording {
   /** `20261125-164512-kill-active`; unique in its directory. */
@@ -115,6 +116,7 @@ function metaOf(meta: RunMeta): RunMeta {
     mode,
     ...(seed === undefined ? {} : { seed }),
     profile,
+    ...replacedKeys(meta.replacedByProfile),
     source,
     startedAtMs,
     hosts,

@@ -12,9 +12,10 @@ import type { FaultInForce } from '../base/fault.js';
 import { shellWord } from '../base/shell-word.js';
 import { refuseNewerFormat } from '../base/stored-format.js';
 import type { Omitted } from './gather.js';
+import type { ReplacedKeys } from '../base/replaced-keys.js';
 
 /** What is known when a run begins. */
-export interface RunMeta {
+export interface RunMeta extends ReplacedKeys {
   /** `kill-active`: a word for file names, as drills have. */
   readonly drill: string;
   readonly title: string;

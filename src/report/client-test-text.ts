@@ -6,6 +6,7 @@ import type { ClientDrillResult, ClientTestResult, FailedRun, MetStep } from './
 import { type Case, stubCases, suitesXml } from './junit.js';
 import { notTestedLines, stubGaps } from '../base/not-tested.js';
 import { outsideLines } from './outside.js';
+import { replacedLines } from '../base/replaced-keys.js';
 
 /** The outcome, and how it compares with `--expect-fail`. */
 export function outcomeText({ outcome, expectedToFail }: ClientDrillResult): string {
@@ -28,6 +29,8 @@ export function clientTestText({ drills, skipped, excluded, notRun = [] }: Clien
   const total = drills.length + skipped.length + notRun.length;
   const summary = `The command survived ${survived} of ${total} drill${total === 1 ? '' : 's'}.`;
   const outside = [
+    // No other profile replaces anything.
+    ...replacedLines('fast', [...new Set(drills.flatMap((each) => each.replacedByProfile ?? []))]),
     ...notTestedLines(drills.flatMap((each) => each.notTested ?? [])),
     ...outsideLines(drills.flatMap((each) => each.outside ?? [])),
   ];

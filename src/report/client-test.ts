@@ -1,6 +1,7 @@
 /** The result of a client test: what the runs of a user's command during a drill amount to. */
 import { durationText } from '../base/duration.js';
 import type { RunResult } from './result.js';
+import type { ReplacedKeys } from '../base/replaced-keys.js';
 
 /** One run of the command. Times are in milliseconds on a monotonic clock. */
 export interface CommandRun {
@@ -37,7 +38,7 @@ export interface BegunStep extends MetStep {
   readonly untilMs: number;
 }
 
-export interface ClientDrillResult {
+export interface ClientDrillResult extends ReplacedKeys {
   readonly drill: string;
   readonly title: string;
   /**

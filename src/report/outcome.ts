@@ -6,6 +6,7 @@ import { outsideLines } from './outside.js';
 import type { ClientView, NotChecked, RunResult, SafeModePeriod, WriteCounts } from './result.js';
 import { momentText, PHASE_WORDS, plural } from './words.js';
 import type { Failover } from '../account/failover.js';
+import { replacedLines } from '../base/replaced-keys.js';
 
 type Origin = Pick<RunMeta, 'drill' | 'plan'>;
 
@@ -152,6 +153,7 @@ export function remarks(result: RunResult): readonly string[] {
   const { client, safeMode = [] } = result;
   const zooKeeper = client && zooKeeperText(client);
   return [
+    ...replacedLines(result.profile, result.replacedByProfile),
     ...notTestedLines(result.notTested),
     ...lossCauseTexts(result),
     openOutageText(result),

@@ -22,6 +22,7 @@ import {
   writeCounts,
   zooKeeperText,
 } from './outcome.js';
+import { replacedLines } from '../base/replaced-keys.js';
 
 export interface ReportOptions {
   readonly style?: TextStyle;
@@ -50,7 +51,8 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   const outage = client && outageHeadline(client);
   addHeadline(page, verdictWord(result, state), outage, result.title);
   if (result.error !== undefined && state !== 'running') page.paragraph('', result.error);
-  for (const line of notTestedLines(result.notTested)) page.paragraph('', [line, 'warn']);
+  for (const line of [...replacedLines(result.profile, result.replacedByProfile), ...notTestedLines(result.notTested)])
+    page.paragraph('', [line, 'warn']);
   for (const remark of [openOutageText(result), uncountedText(result)])
     if (remark !== undefined) page.paragraph('', remark);
   for (const note of notes) page.paragraph('note: ', note);

@@ -35,8 +35,9 @@ export async function runCommand(command: readonly string[], options: RunCommand
   const [file, ...args] = command;
   if (!file) throw new LabError('USAGE', 'Missing command.', { remedy: 'Use halab run -- COMMAND.' });
   const timeout = secondsOf(options.startTimeout, '--start-timeout');
-  // An existing lab changes its profile only on request.
-  const profile = options.profile ?? (dir !== undefined && labExists({ dir, name: undefined }) ? undefined : 'fast');
+  // The user's files keep their timers, and an existing lab its profile.
+  const hasTimers = topology !== undefined || (dir !== undefined && labExists({ dir, name: undefined }));
+  const profile = options.profile ?? (hasTimers ? undefined : 'fast');
   const onProgress = (text: string): void => notice(`halab: ${text}`);
   const lab = await interruptible((signal) =>
     startLabWith(

@@ -22,6 +22,8 @@ import { shapeOf, type ShapeOptions } from '../shape-options.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { consentOf, type ScriptOptions } from '../../tools/shared/script-consent.js';
 import { notice, print, printJson } from '../../tools/shared/terminal.js';
+import { replacedKeys, replacedLines } from '../../base/replaced-keys.js';
+import { replacedInLab } from '../../cluster/replaced-by-profile.js';
 
 export interface UpCommandOptions extends PlaceOptions, ScriptOptions, ShapeOptions {
   readonly wait: 'active' | 'started';
@@ -45,9 +47,11 @@ export async function up(topology: string | undefined, options: UpCommandOptions
   const started = await startLab(topology, options, limitMs);
   const { lab, described, status, variant } = started;
   const { fields, line } = await (await import('../../predict/not-rehearsed.js')).reviewFiles(lab, described);
-  if (options.json === true)
-    printJson({ ...status, safeMode: safeModeNotes(status), compose: composeOf(lab.plan), variant, ...fields });
-  else print(upText(started, performance.now() - begun, options));
+  const replaced = replacedInLab(lab.plan);
+  const details = { safeMode: safeModeNotes(status), compose: composeOf(lab.plan), variant, ...replacedKeys(replaced) };
+  if (options.json === true) printJson({ ...status, ...details, ...fields });
+  else
+    print([upText(started, performance.now() - begun, options), ...replacedLines(status.profile, replaced)].join('\n'));
   if (options.json !== true && line !== undefined) print(line);
 }
 

@@ -28,7 +28,12 @@ export function addResultCommands(halab: HalabCommand): void {
       'It finds the lab through HADOOP_CONF_DIR, HALAB_ACTIVE_RPC, HALAB_ACTIVE_WEBHDFS and `halab`',
     )
     .option('--topology <topology>', 'Topology file or configuration directory (default: the default cluster)')
-    .addOption(new Option('--profile <profile>', "Apache's timers, or short ones (default: fast)").choices(PROFILES))
+    .addOption(
+      new Option(
+        '--profile <profile>',
+        'The timers of the files, or short ones (default: fast, unless --topology is given)',
+      ).choices(PROFILES),
+    )
     .option('-D, --define <key=value>', 'Like --set, for Hadoop properties only', property)
     .addOption(new Option('--scripts <mode>', 'Run or stub your scripts').choices(SCRIPT_MODES).default('stub'))
     .addOption(
@@ -41,7 +46,10 @@ export function addResultCommands(halab: HalabCommand): void {
     .option('--drill <name...>', 'Repeat the command during each drill; `clients` is the set for HDFS clients')
     .option('--skip <drill...>', 'With --drill: leave these drills out')
     .option('--expect-fail <drill...>', 'With --drill: drills that the client is known to fail')
-    .option('--timeout <seconds>', 'With --drill: time limit for one run of the command (default: 60)')
+    .option(
+      '--timeout <seconds>',
+      'With --drill: time limit for one run of the command (default: 60, more with long timers)',
+    )
     .option('--json', 'With --drill: print the results as JSON')
     .option('--junit <file>', 'With --drill: also write the results as JUnit XML')
     .completes({

@@ -15,7 +15,7 @@ export interface KillOptions extends SharedOptions {
   readonly with?: string;
   readonly on?: string;
   readonly rounds: string;
-  readonly timeout: string;
+  readonly timeout?: string;
   /** Of several nameservices, the one whose takeover is measured. */
   readonly ns?: string;
   readonly scripts?: ScriptMode;
@@ -29,7 +29,7 @@ export async function killActive(context: CommandContext, options: KillOptions):
   if (!Number.isInteger(rounds) || rounds < 1)
     throw new LabError('USAGE', `--rounds ${options.rounds}: expected a whole number of at least 1`);
   checkOptionLimit('runs', rounds, `--rounds ${options.rounds}`);
-  const limitMs = timeLimitMs(options.timeout, '--timeout', 's');
+  const limitMs = options.timeout === undefined ? undefined : timeLimitMs(options.timeout, '--timeout', 's');
   const command = killCommandOf(options, (name) => `--${name}`);
   const cluster = await context.open(options, { nameservice: ns });
   if (command !== undefined && cluster.arena.kind === 'sim')

@@ -23,7 +23,10 @@ export function addKillActiveCommand(halab: HalabCommand): void {
     .confinementOptions()
     .option('--verbose', 'Also print the explanation and the steps')
     .option('--rounds <n>', 'Number of rounds', '1')
-    .option('--timeout <seconds>', 'Time limit for becoming ready, for --with, and for a failover', '120')
+    .option(
+      '--timeout <seconds>',
+      'Time limit for becoming ready, for --with, and for a failover (default: 120, more with long timers)',
+    )
     .option('--ns <nameservice>', NAMESERVICE)
     .scriptsOption()
     .jsonOption()

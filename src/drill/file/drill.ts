@@ -5,6 +5,7 @@
 import { isMap, isSeq } from 'yaml';
 import { LabError } from '../../base/errors.js';
 import { checkLimit } from '../../base/limits.js';
+import type { ReplacedKeys } from '../../base/replaced-keys.js';
 import { refuseNewerFormat } from '../../base/stored-format.js';
 import type { ClusterTopology } from '../../cluster/cluster-files.js';
 import { PROFILES, type Profile } from '../../config/profile.js';
@@ -54,7 +55,7 @@ export interface DrillWorkload {
   readonly ensemble: { readonly everyMs: number } | undefined;
 }
 
-export interface Drill {
+export interface Drill extends ReplacedKeys {
   /** The file, as messages name it. */
   readonly file: string;
   /** The contents of the file, if it holds nothing but this drill. */
@@ -70,6 +71,8 @@ export interface Drill {
     readonly unset: readonly string[];
   };
   readonly profile: Profile;
+  /** Absent if `profile` is the default for its topology. */
+  readonly namesProfile?: true;
   /** It needs a Kerberized lab. */
   readonly kerberos?: true;
   readonly seed: number | undefined;
@@ -100,6 +103,10 @@ const topology: Shape<ClusterTopology> = turned(
     return { kind: 'counted', zookeepers, journalNodes, nameNodes, ...(dataNodes ? { dataNodes } : {}) };
   },
 );
+
+/** Whether a drill runs on halab's default cluster, and not on files that the user names. */
+export const isBundledCluster = (cluster: ClusterTopology): boolean =>
+  cluster.kind === 'counted' || cluster.name === 'book' || cluster.name === 'fast';
 
 const DEFAULT_HDFS: HdfsWorkload = { lanes: 2, everyMs: 20, client: 'patient' };
 const every = may(time, 'Interval between writes.');
@@ -179,7 +186,8 @@ export const DRILL_FIELDS = {
   config: may(overrides, 'Configuration keys that override those of the topology.'),
   profile: may(
     word('profile', PROFILES),
-    "Timer profile: production (Apache's defaults) or fast (short timers). Default: fast.",
+    'Timer profile: production (the timers of the files) or fast (short timers). Default: fast on the default ' +
+      "cluster; on your own files, the topology's profile or else production.",
   ),
   kerberos: may(flag, "Run on a Kerberized cluster of Apache's daemons, as with --kerberos. Default: false."),
   seed: may(count(0), 'Random seed for a simulated run, and for the faults of a live storm.'),
@@ -211,13 +219,15 @@ export function drillOf(given: ObjectOf<typeof DRILL_FIELDS>, place: Place, node
   const double = known.find((name, index) => known.indexOf(name) !== index);
   if (double !== undefined) refuse(place, node, `duplicate step name ${double}`, 'Give each step a unique name.');
   checkReferences(given.steps, given.expect, known, place);
+  const cluster = given.topology ?? { kind: 'named', name: 'book' };
   return {
     name: given.drill,
     title: given.title,
     lesson: given.lesson.trim(),
-    topology: given.topology ?? { kind: 'named', name: 'book' },
+    topology: cluster,
     overrides: { hadoop: given.config?.hadoop ?? [], zoo: given.config?.zoo ?? [], unset: given.config?.unset ?? [] },
-    profile: given.profile ?? 'fast',
+    profile: given.profile ?? (isBundledCluster(cluster) ? 'fast' : 'production'),
+    ...(given.profile !== undefined && { namesProfile: true }),
     ...(given.kerberos === true && { kerberos: true }),
     seed: given.seed,
     begin: given.begin ?? 'settled',

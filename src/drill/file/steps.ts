@@ -98,7 +98,8 @@ export type When =
       readonly when: 'seen';
       readonly claim: EventClaim | LogClaim | StateClaim;
       readonly plusMs: number;
-      readonly limitMs: number;
+      /** Undefined: the runner's default, which depends on the cluster's timers. */
+      readonly limitMs: number | undefined;
     };
 
 export interface Step {
@@ -138,7 +139,11 @@ const afterShape: Shape<Exclude<When, { when: 'next' | 'at' }>> = turned(
         state: may(states, 'Wait until the roles are in these states.'),
         step: may(stepName, 'Wait until this step has started.'),
         plus: may(time, 'Additional delay after the condition is met.'),
-        limit: may(time, 'Timeout for the condition, after which the drill aborts. Default: 30s.'),
+        limit: may(
+          time,
+          'Timeout for the condition, after which the drill aborts. Default: 30s, plus the time by which the failover ' +
+            'timers exceed those of the fast profile.',
+        ),
       },
       { oneOf: ['event', 'log', 'state', 'step'] },
     ),
@@ -146,7 +151,7 @@ const afterShape: Shape<Exclude<When, { when: 'next' | 'at' }>> = turned(
   ),
   (given, place, node) => {
     if (typeof given === 'string') return { when: 'step', step: given, plusMs: 0 };
-    const { event, role, where, log, state, step, plus: plusMs = 0, limit: limitMs = 30_000 } = given;
+    const { event, role, where, log, state, step, plus: plusMs = 0, limit: limitMs } = given;
     if (where !== undefined && event === undefined) refuse(place, node, '"where" requires event', 'Add `event: NAME`.');
     if (step !== undefined) return { when: 'step', step, plusMs };
     if (event !== undefined)

@@ -3,6 +3,7 @@ import type { Failover, FailoverTimes } from '../../account/failover.js';
 import type { StubGaps } from '../../base/not-tested.js';
 import type { RehearsalGaps } from '../../report/not-rehearsed.js';
 import type { RunResult, TestedCommand } from '../../report/result.js';
+import type { ReplacedKeys } from '../../base/replaced-keys.js';
 
 export type KillTarget = 'active' | 'zkfc' | 'zk-leader' | 'jn' | 'host';
 
@@ -47,7 +48,7 @@ export interface Spread {
   readonly most: number;
 }
 
-export interface RoundsSummary extends StubGaps {
+export interface RoundsSummary extends StubGaps, ReplacedKeys {
   /** Numbers of rounds. */
   readonly passed: number;
   readonly failed: number;

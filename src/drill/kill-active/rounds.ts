@@ -19,8 +19,13 @@ import { planRound, type PlanOptions } from './precondition.js';
 import { removeWrites } from './restore.js';
 import type { RoundResult } from './result.js';
 import { RoundSupervisor, type KillSupervisor, type SupervisorOptions } from './supervisor.js';
+import { replacedKeys } from '../../base/replaced-keys.js';
+import { timerAllowanceMs } from '../../config/timer-allowance.js';
 
-export interface RoundsOptions extends PlanOptions, SupervisorOptions, Pick<RunMeta, 'profile' | 'source' | 'repeat'> {
+export interface RoundsOptions
+  extends PlanOptions,
+    SupervisorOptions,
+    Pick<RunMeta, 'profile' | 'replacedByProfile' | 'source' | 'repeat'> {
   readonly rounds: number;
   readonly lossCauseOf?: RunDrillOptions['lossCauseOf'];
   /** Runs in place of the kill. `target` is then `active`. */
@@ -29,6 +34,9 @@ export interface RoundsOptions extends PlanOptions, SupervisorOptions, Pick<RunM
   readonly onInterrupted?: (completed: Rounds) => void;
   readonly openRecording?: (meta: RunMeta) => Promise<Recording | undefined>;
 }
+
+/** Without `limitMs`, the limit follows the cluster's timers. */
+export type RoundsRequest = Omit<RoundsOptions, 'limitMs'> & { readonly limitMs?: number | undefined };
 
 export interface Round {
   readonly result: RoundResult;
@@ -48,13 +56,17 @@ export interface Rounds {
 
 /** Without a random pause, every round would meet the timers at the same point and hide their spread. */
 const MAX_PAUSE_MS = 5000;
+/** For Apache's default timers. */
+const DEFAULT_LIMIT_MS = 120_000;
 
 /**
  * Rejects LabError if the first round cannot begin. After an abort, it restores the cluster and then rejects with the
  * signal's reason.
  */
-export async function runKillRounds(arena: Arena, options: RoundsOptions): Promise<Rounds> {
+export async function runKillRounds(arena: Arena, request: RoundsRequest): Promise<Rounds> {
   if (mappedRoles(arena.map).filter(({ kind }) => kind === 'namenode').length < 2) throw withoutHa();
+  const { limitMs = DEFAULT_LIMIT_MS + timerAllowanceMs(await arena.configuration(), 'production') } = request;
+  const options = { ...request, limitMs };
   const { signal, rounds: count } = options;
   const { random } = arena.client('client-check');
   const rounds: Round[] = [];
@@ -116,7 +128,11 @@ async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, option
     supervisor,
     path,
     ...(lossCauseOf && { lossCauseOf }),
-    meta: { ...metaOf(drill, arena.map, { mode: arena.kind, repeat }), source },
+    meta: {
+      ...metaOf(drill, arena.map, { mode: arena.kind, repeat }),
+      source,
+      ...replacedKeys(options.replacedByProfile),
+    },
     async onBegin(meta) {
       // The first write can itself make the active abort.
       const { active } = await makePlan().catch((error: unknown) => {

@@ -11,6 +11,7 @@ import { addHeadline, plainReport } from '../../report/text.js';
 import { handoverText, plural } from '../../report/words.js';
 import type { RoundsSummary, Spread } from './result.js';
 import type { Round, Rounds } from './rounds.js';
+import { replacedKeys, replacedLines } from '../../base/replaced-keys.js';
 
 export function roundsText(outcome: Rounds, style: TextStyle, verbose: boolean): string {
   const page = new TextPage(style);
@@ -57,7 +58,8 @@ function resultsText({ passed, rounds }: Rounds, style: TextStyle, verbose: bool
   page.line(table([['ACTIVE', 'OUTAGE', 'WRITES', 'LOST', 'RUN'], ...rows]));
   for (const [index, { run }] of rounds.entries())
     if (run.command !== undefined) page.paragraph(`Round ${index + 1}: `, `the command ${effectText(run.command)}`);
-  for (const line of notTestedLines(notTestedOf(rounds))) page.paragraph('', [line, 'warn']);
+  const replaced = replacedLines(middle.run.profile, middle.run.replacedByProfile);
+  for (const line of [...replaced, ...notTestedLines(notTestedOf(rounds))]) page.paragraph('', [line, 'warn']);
   for (const line of outsideLines(rounds.flatMap(({ run }) => run.outside ?? []))) page.paragraph('', line);
   for (const { text, reason } of notCheckedItems(middle.run, true))
     page.paragraph('not checked: ', `${text} (${reason})`);
@@ -77,6 +79,7 @@ export function roundsJson({ rounds, error }: Rounds): RoundsSummary {
     rounds: results,
     error: error?.message,
     ...stubGaps(notTestedOf(rounds)),
+    ...replacedKeys(rounds[0]?.run.replacedByProfile),
     ...(warningsOf(rounds).length > 0 && { warnings: warningsOf(rounds) }),
   };
 }

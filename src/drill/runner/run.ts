@@ -8,6 +8,7 @@ import type { Arena } from '../../arena/arena.js';
 import { untilAborted } from '../../base/abort.js';
 import { LabError, messageOf } from '../../base/errors.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
+import { timerAllowanceMs } from '../../config/timer-allowance.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import type { Entry } from '../../recorder/entry.js';
 import type { RunMeta } from '../../recorder/run-file.js';
@@ -82,7 +83,9 @@ export interface RunDrillOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** These two limits are for the fast profile, and grow with longer timers. */
 const SETTLE_LIMIT_MS = 60_000;
+const CONDITION_LIMIT_MS = 30_000;
 const TAIL_MS = 1000;
 const HEAL_EVERY_MS = 3000;
 
@@ -113,6 +116,7 @@ class DrillRun {
   readonly #notChecked: NotChecked[] = [];
   #stubbedAtStart: readonly NotTested[] = [];
   readonly #lookEveryMs: number;
+  readonly #allowanceMs: number;
   readonly #commands = new AbortController();
   #clients: Clients | undefined;
   #error: string | undefined;
@@ -127,6 +131,7 @@ class DrillRun {
     this.#arena = arena;
     this.#options = options;
     this.#lookEveryMs = arena.kind === 'live' ? 150 : 250;
+    this.#allowanceMs = timerAllowanceMs(conf, 'fast');
     this.#story = new Story(arena);
     this.#account = new RunAccount(arena, conf, this.#story, drill);
     this.#names = new Names(arena);
@@ -233,6 +238,7 @@ class DrillRun {
       story: this.#story,
       slowStarts: this.#slowStarts,
       lookEveryMs: this.#lookEveryMs,
+      conditionLimitMs: CONDITION_LIMIT_MS + this.#allowanceMs,
       stormSeed: this.#options.meta.mode === 'live' ? this.#options.meta.seed : undefined,
       expectedToEnd: ({ name }) =>
         this.#drill.expectations.flatMap(({ claim, after }) =>
@@ -300,20 +306,17 @@ class DrillRun {
 
   /** Rejects LabError `NOT_READY`. */
   async #settled(what: string, again?: () => Promise<unknown>): Promise<ClusterState> {
-    const untilMs = this.#story.nowMs + SETTLE_LIMIT_MS;
+    const limitMs = SETTLE_LIMIT_MS + this.#allowanceMs;
+    const untilMs = this.#story.nowMs + limitMs;
     let againAtMs = this.#story.nowMs + HEAL_EVERY_MS;
     for (;;) {
       const state = await this.#arena.observe({ timeoutMs: 1000 });
       const how = differs(state, { of: 'cluster', is: 'settled' }, [], this.#arena.map);
       if (how === undefined) return state;
       if (this.#story.nowMs > untilMs)
-        throw new LabError(
-          'NOT_READY',
-          `timed out after ${durationText(SETTLE_LIMIT_MS)} waiting for ${what}: ${how}`,
-          {
-            remedy: 'Check the logs of the roles.',
-          },
-        );
+        throw new LabError('NOT_READY', `timed out after ${durationText(limitMs)} waiting for ${what}: ${how}`, {
+          remedy: 'Check the logs of the roles.',
+        });
       if (again !== undefined && this.#story.nowMs >= againAtMs) {
         await again();
         againAtMs = this.#story.nowMs + HEAL_EVERY_MS;
@@ -349,7 +352,7 @@ class DrillRun {
     const options = { user: this.#options.user, timeoutMs: HEAL_EVERY_MS };
     const probe =
       this.#options.probeWrite ?? (() => probeWrite(arena.client('client-check'), nameNodesOf(arena.map), options));
-    const limitMs = SETTLE_LIMIT_MS + this.#conf.getTimeMs('dfs.namenode.safemode.extension');
+    const limitMs = SETTLE_LIMIT_MS + this.#allowanceMs + this.#conf.getTimeMs('dfs.namenode.safemode.extension');
     const untilMs = this.#story.nowMs + limitMs;
     for (;;) {
       // A NameNode that finds that it has been replaced aborts, and is started again.

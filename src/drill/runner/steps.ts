@@ -25,6 +25,8 @@ export interface StepsOptions {
   readonly story: Story;
   readonly slowStarts: SlowStarts;
   readonly lookEveryMs: number;
+  /** How long a step waits for a condition that has no `limit`. */
+  readonly conditionLimitMs: number;
   /** The seed of the storms of a live run. */
   readonly stormSeed: number | undefined;
   /** The targets that the drill expects to end by themselves after this step. */
@@ -139,7 +141,7 @@ export class Steps {
     }
   }
 
-  async #seen({ claim, limitMs }: Extract<When, { when: 'seen' }>): Promise<void> {
+  async #seen({ claim, limitMs = this.#options.conditionLimitMs }: Extract<When, { when: 'seen' }>): Promise<void> {
     const { arena, names, story, lookEveryMs } = this.#options;
     const untilMs = story.nowMs + limitMs;
     const never = (why: string): LabError =>

@@ -11,6 +11,7 @@ import type { Claim, Expectation, Range, Timing } from '../file/expect.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import type { Drill } from '../file/drill.js';
 import type { Action, RunAction, Step, When } from '../file/steps.js';
+import { replacedKeys } from '../../base/replaced-keys.js';
 
 /** Expands a `$name` to the roles that it stands for. Any other word, and an unknown name, is returned unchanged. */
 export type Expand = (word: string) => readonly string[];
@@ -198,6 +199,7 @@ export function metaOf(
     drill: drill.name,
     title: drill.title,
     profile: drill.profile,
+    ...replacedKeys(drill.replacedByProfile),
     source: topologyText(drill),
     hosts: map.hosts.map(({ name, roles }) => ({ name, roles: roles.map(({ id, kind }) => ({ id, kind })) })),
     lesson: drill.lesson,

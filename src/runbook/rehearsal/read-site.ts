@@ -12,8 +12,10 @@ import { OVERLAYS } from '../../config/profile.js';
 import type { RunbookFile } from '../file.js';
 import { AUTOMATIC_FAILOVER, checkFit, Site } from './site.js';
 import { releasesFor } from './upgrade/releases.js';
+import { replacedLines } from '../../base/replaced-keys.js';
+import { replacedByProfile } from '../../cluster/replaced-by-profile.js';
 
-/** The waits that take the values of the fast profile. Timeouts that detect a failure stay the user's. */
+/** The waits that take the values of the fast profile, unless the files set them. None of them detects a failure. */
 const SHORTENED = [
   'ha.health-monitor.check-interval.ms',
   'ha.health-monitor.connect-retry-interval.ms',
@@ -61,7 +63,10 @@ export async function readSite(file: RunbookFile, options: SiteOptions): Promise
   const path = topology === undefined ? bookTopology() : resolve(topology);
   const whole = await draftPlan(path, { env });
   const { cluster, draft, runtimes } = whole;
-  const keys = Object.entries(OVERLAYS.fast.hadoop).filter(([key]) => SHORTENED.includes(key));
+  const keys = Object.entries(OVERLAYS.fast.hadoop).filter(
+    ([key]) => SHORTENED.includes(key) && cluster.conf.sourceOf(key) === 'default',
+  );
+  for (const line of replacedLines(draft.profile, replacedByProfile(draft.profile, { topology: path }))) warn(line);
   const source = (): ClusterSource => ({
     name: file.runbook.id,
     file: file.file,

@@ -65,7 +65,7 @@ expect:
         forMs: 60_000,
       },
       {
-        when: { when: 'seen', plusMs: 100, limitMs: 30_000 },
+        when: { when: 'seen', plusMs: 100, limitMs: undefined },
         action: { does: 'powerLoss', targets: ['$active-host'] },
       },
       {

@@ -1,0 +1,48 @@
+/** How much longer a failover can take with a cluster's timers than with those that a default time limit assumes. */
+import { orElse } from '../base/or-else.js';
+import {
+  CONNECT_RETRY_INTERVAL,
+  CONNECT_TIMEOUT,
+  GRACEFUL_FENCE_TIMEOUT,
+  HEALTH_TIMEOUT,
+  JOURNAL_TIMEOUT,
+  SESSION_TIMEOUT,
+  SSH_TIMEOUT,
+  THREAD_DUMP_TIMEOUT,
+} from '../base/timer-keys.js';
+import type { Configuration } from './hadoop/contract.js';
+import { CORE_DEFAULTS } from './hadoop/gen/core-default.js';
+import { HDFS_DEFAULTS } from './hadoop/gen/hdfs-default.js';
+import { OVERLAYS, type Profile } from './profile.js';
+
+/** A failover can wait for each of these once. */
+const TIMERS = [
+  SESSION_TIMEOUT,
+  HEALTH_TIMEOUT,
+  THREAD_DUMP_TIMEOUT,
+  GRACEFUL_FENCE_TIMEOUT,
+  SSH_TIMEOUT,
+  JOURNAL_TIMEOUT,
+  'ha.health-monitor.check-interval.ms',
+  'ha.health-monitor.sleep-after-disconnect.ms',
+];
+const FENCE_RETRIES = 'ha.failover-controller.graceful-fence.connection.retries';
+
+/** Some sites disable a timeout with a huge value, and a run must still end. */
+const MAX_ALLOWANCE_MS = 900_000;
+
+/** The time to add to a limit that was chosen for the timers of `assumed`. It is 0 if no timer is longer. */
+export function timerAllowanceMs(conf: Configuration, assumed: Profile): number {
+  const before = (key: string): number =>
+    Number(OVERLAYS[assumed].hadoop[key] ?? CORE_DEFAULTS[key] ?? HDFS_DEFAULTS[key]);
+  // A role that reads an invalid value reports it.
+  const now = (key: string): number =>
+    orElse(() => (key === FENCE_RETRIES ? conf.getInt(key) : conf.getTimeMs(key)), before(key));
+  const waitsOf = (value: (key: string) => number): readonly number[] => [
+    ...TIMERS.map(value),
+    (value(FENCE_RETRIES) + 1) * (value(CONNECT_TIMEOUT) + value(CONNECT_RETRY_INTERVAL)),
+  ];
+  const assumedMs = waitsOf(before);
+  const extraMs = waitsOf(now).reduce((sum, ms, index) => sum + Math.max(0, ms - (assumedMs[index] ?? ms)), 0);
+  return Math.min(extraMs, MAX_ALLOWANCE_MS);
+}
