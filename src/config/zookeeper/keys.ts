@@ -4,6 +4,7 @@
  * and come by `-D` alone. What a server does with a key is read in load.ts; src/KEYS.md is made of this table.
  */
 import { nearestSpelling, spellingIndex } from '../../base/nearest.js';
+import { ZOOKEEPER_RELEASE_KEYS } from '../release-keys.js';
 import { GUIDE_NAMES } from './guide-names.js';
 import { NO_MEANING_KEYS } from './keys-no-meaning.js';
 import { REFUSED_KEYS } from './keys-refused.js';
@@ -27,6 +28,8 @@ export interface ZooKeeperKey {
   readonly type?: 'integer' | 'long' | 'boolean' | 'text';
   /** Whether a value asks for something else than what is done anyway; without it, every value does. */
   readonly asks?: (value: string) => boolean;
+  /** The release that added the key, if it is later than 3.8.4. */
+  readonly since?: string;
 }
 
 export const ZOOKEEPER_KEYS: readonly ZooKeeperKey[] = [...WORKING_KEYS, ...REFUSED_KEYS, ...NO_MEANING_KEYS];
@@ -42,8 +45,19 @@ function nameOf({ key, where }: ZooKeeperKey): string {
   return where === 'both' ? `zookeeper.${key}` : key;
 }
 
+function laterKey(name: string): ZooKeeperKey | undefined {
+  const since = ZOOKEEPER_RELEASE_KEYS.since(name);
+  if (since === undefined) return undefined;
+  const note = `Apache ZooKeeper ${since} reads this key, but 3.8.4 and halab's own server do not`;
+  return { key: name.slice('zookeeper.'.length), where: 'both', state: 'no meaning here', note, since };
+}
+
+/** The warning about a key that halab's own server ignores. A lab may run a release that reads it. */
+export const ignoredKeyWarning = ({ note, since }: ZooKeeperKey): string =>
+  since === undefined ? `has no effect here: ${note}` : note;
+
 function find(name: string, where: readonly KeyPlace[]): ZooKeeperKey | undefined {
-  const entry = exact.get(name);
+  const entry = exact.get(name) ?? (where.includes('both') ? laterKey(name) : undefined);
   if (entry !== undefined && where.includes(entry.where)) return entry;
   return families.find((family) => where.includes(family.where) && name.startsWith(nameOf(family).slice(0, -1)));
 }

@@ -6,7 +6,7 @@
 import type { LabError } from '../../base/errors.js';
 import type { JavaProperty } from '../properties.js';
 import type { SystemProperties } from './jvm-flags.js';
-import { askWhetherMeant, findFileKey, findProperty, meantProperty } from './keys.js';
+import { askWhetherMeant, findFileKey, findProperty, ignoredKeyWarning, meantProperty } from './keys.js';
 import { bad, integer, parseLong, placeOf } from './values.js';
 import type { ZooFile } from './zoo-file.js';
 
@@ -42,7 +42,7 @@ export class Settings {
     }
     if (entry.state === 'works' || entry.asks?.(property.value) === false) return;
     if (entry.state === 'refused') throw bad(property, entry.note, `Remove it from ${property.file.split(':')[0]}`);
-    this.warnings.push(`${placeOf(property)}: has no effect here: ${entry.note}`);
+    this.warnings.push(`${placeOf(property)}: ${ignoredKeyWarning(entry)}`);
   }
 
   /** Name and value of each, by name. */

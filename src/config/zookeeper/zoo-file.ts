@@ -10,7 +10,7 @@ import { parseJavaProperties, type JavaProperty } from '../properties.js';
 import type { QuorumServer, VotingGroups } from '../quorum-peer-config.js';
 import { DYNAMIC_KEY, groupsOf, serversOf, versionOf } from './dynamic-config.js';
 import { invisibleIn, isHiddenComment, visibleKey } from './invisible.js';
-import { askWhetherMeant, findFileKey, meantFileKey, misplacedPropertyRemedy } from './keys.js';
+import { askWhetherMeant, findFileKey, ignoredKeyWarning, meantFileKey, misplacedPropertyRemedy } from './keys.js';
 import { bad, badFile, boolean, hasComment, integer, long, placeOf, portNumber } from './values.js';
 
 /** Lines that override those of the file. Undefined removes one. */
@@ -145,7 +145,7 @@ function checkKey(property: JavaProperty, warnings: string[]): void {
   else if (entry.type === 'boolean') boolean(property);
   if (entry.state === 'works' || entry.asks?.(value) === false) return;
   if (entry.state === 'refused') throw bad(property, entry.note, `remove ${key}`);
-  warnings.push(`${placeOf(property)}: has no effect here: ${entry.note}`);
+  warnings.push(`${placeOf(property)}: ${ignoredKeyWarning(entry)}`);
 }
 
 function whatUnknownMeans(key: string): string {

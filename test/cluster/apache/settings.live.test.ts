@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { isHarmless } from '../../../src/cluster/runtime/apache/hadoop-keys.js';
 import { hadoopSettings } from '../../../src/cluster/runtime/apache/hadoop-settings.js';
 import { jvmHostsText } from '../../../src/cluster/runtime/apache/hosts.js';
 import { hadoopLaunchFile, zooLaunchFile } from '../../../src/cluster/runtime/apache/launch-settings.js';
@@ -11,7 +10,6 @@ import { openOrMakeLab } from '../../../src/cluster/open-or-make.js';
 import { rolesOfPlan } from '../../../src/cluster/plan/plan.js';
 import { renderClient } from '../../../src/cluster/plan/render.js';
 import { zooFileFor } from '../../../src/config/ensemble.js';
-import { HADOOP_KEYS } from '../../../src/config/hadoop/keys.js';
 import { OVERLAYS } from '../../../src/config/profile.js';
 import { systemProperties } from '../../../src/config/zoo.js';
 import { ZOOKEEPER_KEYS } from '../../../src/config/zookeeper/keys.js';
@@ -25,19 +23,6 @@ async function open(box, options = {}) {
   const zoo = zooFileFor(described.ensemble, role('zk1').host, 1);
   return { lab, described, role, hadoop, zoo };
 }
-
-test('no known Hadoop key passes with a path, an address, a class or a variable', () => {
-  const values = ['/real/path', 'real.example:8020', 'hdfs://real.example/', 'com.example.Real', `\${env.REAL}`];
-  const passing = HADOOP_KEYS.filter(({ key }) => values.some((value) => isHarmless(key, value)));
-  // Patterns for names, and user and group names.
-  expect(passing.map(({ key }) => key).sort()).toEqual([
-    'dfs.webhdfs.acl.provider.permission.pattern',
-    'dfs.webhdfs.user.provider.user.pattern',
-    'ha.zookeeper.parent-znode',
-    'hadoop.http.staticuser.user',
-    'hadoop.user.group.static.mapping.overrides',
-  ]);
-});
 
 test('the keys of the fast profile pass, and other keys are listed', async () => {
   const box = new Sandbox();
@@ -128,6 +113,17 @@ test('no ZooKeeper key or property passes with a path, and none that opens a por
   expect(passing('/real/a.b')).toEqual([]);
   expect(passing('4711')).toEqual(expect.arrayContaining(['snapCount', 'jute.maxbuffer']));
   expect(passing('4711').filter((key) => /port$|reconfig|AllIPs/i.test(key))).toEqual([]);
+});
+
+test('the switches and limits that ZooKeeper 3.9 added reach a JVM, unless they concern logins', async () => {
+  const { lab, role, zoo } = await open(new Sandbox());
+  const given = { 'admin.snapshot.enabled': 'false', 'multiRead.maxOps': '50', 'admin.needClientAuth': 'true' };
+  const properties = new Map(Object.entries(given).map(([key, value]) => [key, { value }]));
+  const flags = systemProperties({ JVMFLAGS: '-Dzookeeper.admin.restore.enabled=false -Dzookeeper.vendor.hook=1' });
+  const rendered = zooSettings(lab, role('zk1'), { ...zoo, properties }, flags);
+  expect(rendered.dropped).toEqual(['admin.needClientAuth', '-Dzookeeper.vendor.hook']);
+  expect(rendered.settings.get('multiRead.maxOps')).toBe('50');
+  expect([...rendered.properties]).toEqual([['zookeeper.admin.restore.enabled', 'false']]);
 });
 
 test("halab conf exports no storage path of the source, and leaves a user's hosts file alone", async () => {

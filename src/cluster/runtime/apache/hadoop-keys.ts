@@ -1,35 +1,35 @@
 /**
- * The allow-list of Hadoop keys for a JVM. A key passes only if its value cannot name a path, an address, a program or
- * a foreign class. hadoop-settings.ts writes the paths and addresses itself.
+ * Which Hadoop keys a JVM may get. A key passes only if its value cannot name a path, an address, a program or a
+ * foreign class, so one that no release has is dropped. hadoop-settings.ts writes the paths and addresses itself.
  */
-import { CODE_DEFAULTS } from '../../../config/hadoop/defaults.js';
-import { CORE_DEFAULTS } from '../../../config/hadoop/gen/core-default.js';
-import { HDFS_DEFAULTS } from '../../../config/hadoop/gen/hdfs-default.js';
+import { HADOOP_RELEASE_KEYS, type KeyType } from '../../../config/release-keys.js';
 
 /** A number, a size, a duration or a boolean. */
-export const SCALAR = /^([+-]?[\d.]+(e-?\d+)?[a-z]{0,2}|0x[\da-f]+|true|false)$/i;
+export const SCALAR = /^([+-]?(\d+\.?\d*|\.\d+)(e-?\d+)?[a-z]{0,2}|0x[\da-f]+|true|false)$/i;
+
+const SCALAR_TYPES: readonly KeyType[] = ['boolean', 'int', 'long', 'decimal', 'size', 'duration', 'number'];
+
+/** Whether some release has a key with these types, and none reads it as text. */
+export const areScalar = (types: readonly KeyType[]): boolean =>
+  types.length > 0 && types.every((type) => SCALAR_TYPES.includes(type));
 
 const FAMILIES =
-  /^(dfs|ha|ipc|io|rpc)\.|^fs\.(trash|permissions|df|du)\.|^hadoop\.(caller|http|prometheus|security\.groups)\./;
+  /^(dfs|ha|ipc|io|rpc|fs\.(trash|permissions|df|du)|hadoop\.(caller|http|prometheus|security\.(groups|hostname)))\./;
 
-/** Switches and numbers that open further ports or files, or need keys and servers that a lab does not have. */
-const EXCLUDED =
-  /\.port$|provided|short\.?circuit|domain\.socket|encrypt|https|oauth|keytab|token|qop|pmem|locked|resolve-needed/;
-
-/** Scalar keys that Hadoop 3.3.6 does not declare, most of them from 3.4 and 3.5. */
-const UNDECLARED = `dfs.ha.tail-edits.max-txns-per-lock dfs.journalnode.edit-cache-size.bytes
-  dfs.journalnode.edit-cache-size.fraction dfs.journalnode.enable.sync.format dfs.journalnode.handler.count
-  dfs.namenode.safemode.replication.min dfs.namenode.safemode.recheck.interval dfs.namenode.replqueue.threshold-pct
-  dfs.namenode.lifeline.handler.count dfs.namenode.observer.enabled dfs.datanode.lifeline.interval.seconds
-  dfs.datanode.du.reserved.pct dfs.image.transfer.bandwidthPerSec dfs.client.failover.observer.probe.timeout
-  dfs.client.failover.observer.auto-msync-period dfs.client.failover.lazy.resolved`.split(/\s+/);
-
-const SCALAR_KEYS: ReadonlySet<string> = new Set([
-  ...Object.entries({ ...CORE_DEFAULTS, ...HDFS_DEFAULTS, ...CODE_DEFAULTS })
-    .filter(([key, value]) => SCALAR.test(value) && FAMILIES.test(key) && !EXCLUDED.test(key))
-    .map(([key]) => key),
-  ...UNDECLARED,
-]);
+/** Switches and numbers whose effect reaches outside the lab's plan. */
+const EXCLUDED = new RegExp(
+  [
+    // Further ports.
+    '\\.port$|httpserver',
+    // Further files and devices.
+    'provided|short\\.?circuit|domain\\.socket|pmem|locked|(white|black)list',
+    // Keys and servers that a lab does not have.
+    'encrypt|https|\\bssl\\b|oauth|keytab|token|qop',
+    // Addresses from DNS.
+    'resolve-needed|resolution-enabled',
+  ].join('|'),
+  'i',
+);
 
 const WORD = /^[\w.@-]+$/;
 const NUMBERS = /^[\dms, ]+$/;
@@ -37,7 +37,7 @@ const ANY_TEXT = /^(?!.*\$\{).*$/s;
 const hadoopClass = (pattern: string): RegExp => new RegExp(`^org\\.apache\\.hadoop\\.${pattern}$`);
 const BLOCKS = 'hdfs\\.server\\.blockmanagement\\.';
 
-/** Keys with other values, and the values that are harmless. */
+/** Keys with other values, and the values that are harmless. An `ipc.` key may also have a port after that prefix. */
 const TEXT_KEYS: ReadonlyMap<string, RegExp> = new Map(
   Object.entries({
     'dfs.block.replicator.classname': hadoopClass(`${BLOCKS}(AvailableSpace\\w*)?BlockPlacementPolicy\\w*`),
@@ -50,15 +50,21 @@ const TEXT_KEYS: ReadonlyMap<string, RegExp> = new Map(
     'dfs.image.compression.codec': hadoopClass('io\\.compress\\.\\w+Codec'),
     'dfs.namenode.decommission.monitor.class': hadoopClass(`${BLOCKS}DatanodeAdmin\\w+Monitor`),
     'dfs.namenode.hosts.provider.classname': hadoopClass(`${BLOCKS}(Combined)?HostFileManager`),
+    'dfs.namenode.lock.model.provider.class': hadoopClass('hdfs\\.server\\.namenode\\.fgl\\.\\w+FSNamesystemLock'),
     'dfs.namenode.top.windows.minutes': NUMBERS,
     'dfs.permissions.superusergroup': WORD,
+    'dfs.storage.default.policy': /^\w+$/,
     'dfs.webhdfs.acl.provider.permission.pattern': ANY_TEXT,
     'dfs.webhdfs.user.provider.user.pattern': ANY_TEXT,
     'ha.zookeeper.parent-znode': /^\/[\w./-]*$/,
     'hadoop.http.staticuser.user': WORD,
     'hadoop.user.group.static.mapping.overrides': ANY_TEXT,
-    'ipc.[port_number].callqueue.impl': hadoopClass('ipc\\.FairCallQueue'),
-    'ipc.[port_number].scheduler.impl': hadoopClass('ipc\\.(Default|Decay)RpcScheduler'),
+    'ipc.callqueue.capacity.weights': NUMBERS,
+    'ipc.callqueue.impl': /^(org\.apache\.hadoop\.ipc\.FairCallQueue|java\.util\.concurrent\.LinkedBlockingQueue)$/,
+    'ipc.cost-provider.impl': hadoopClass('ipc\\.(Default|WeightedTime)CostProvider'),
+    'ipc.decay-scheduler.service-users': /^[\w.@, -]+$/,
+    'ipc.identity-provider.impl': hadoopClass('ipc\\.UserIdentityProvider'),
+    'ipc.scheduler.impl': hadoopClass('ipc\\.(Default|Decay)RpcScheduler'),
     // Values that ask for what a lab does anyway.
     'dfs.block.access.token.enable': /^false$/,
     'dfs.encrypt.data.transfer': /^false$/,
@@ -71,6 +77,8 @@ const TEXT_KEYS: ReadonlyMap<string, RegExp> = new Map(
 /** `key` has no suffix of a nameservice or NameNode. */
 export function isHarmless(key: string, value: string): boolean {
   if (/^hadoop\.proxyuser\.[\w-]+\.(users|groups|hosts)$/.test(key)) return ANY_TEXT.test(value);
-  const general = key.replace(/^ipc\.\d+\./, 'ipc.[port_number].');
-  return SCALAR_KEYS.has(general) ? SCALAR.test(value) : (TEXT_KEYS.get(general)?.test(value) ?? false);
+  const pattern = TEXT_KEYS.get(key.replace(/^ipc\.\d+\./, 'ipc.'));
+  if (pattern !== undefined) return pattern.test(value);
+  const types = HADOOP_RELEASE_KEYS.typesOf(key.replace(/^ipc\.\d+\./, 'ipc.[port_number].'));
+  return areScalar(types) && FAMILIES.test(key) && !EXCLUDED.test(key) && SCALAR.test(value);
 }

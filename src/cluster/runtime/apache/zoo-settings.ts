@@ -1,13 +1,14 @@
 /** The zoo.cfg and system properties of one JVM, under the same rules as hadoop-settings.ts. */
 import { LabError } from '../../../base/errors.js';
 import { shownSetting } from '../../../base/shown/setting.js';
+import { ZOOKEEPER_RELEASE_KEYS } from '../../../config/release-keys.js';
 import type { SystemProperties } from '../../../config/zookeeper/jvm-flags.js';
-import { findFileKey, findProperty } from '../../../config/zookeeper/keys.js';
+import { findFileKey, findProperty, type ZooKeeperKey } from '../../../config/zookeeper/keys.js';
 import type { ZooFile } from '../../../config/zoo.js';
 import { shifted } from '../../plan/port-shift.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { hostPath } from '../../state/state-dir.js';
-import { SCALAR } from './hadoop-keys.js';
+import { areScalar, SCALAR } from './hadoop-keys.js';
 import { jvmName } from './hosts.js';
 
 /** Keys whose effect the lab provides with values of its own. */
@@ -29,6 +30,12 @@ const TEXT_KEYS: ReadonlyMap<string, RegExp> = new Map(
     skipACL: /^(yes|no)$/,
   }),
 );
+
+/** Whether halab's own server reads the key, or a later release reads it as a switch or a number. */
+const isUsable = (entry: ZooKeeperKey | undefined): boolean =>
+  entry?.since === undefined
+    ? entry?.state === 'works'
+    : areScalar(ZOOKEEPER_RELEASE_KEYS.typesOf(`zookeeper.${entry.key}`));
 
 function isHarmless(key: string, value: string, isKnown: boolean): boolean {
   const pattern = /^group\.\d+$/.test(key) ? /^[\d:]+$/ : TEXT_KEYS.get(key);
@@ -52,11 +59,11 @@ export function zooSettings(lab: Lab, role: PlannedRole, zoo: ZooFile, system: S
   const dropped: string[] = [];
   for (const [key, { value }] of zoo.properties) {
     if (REPLACED.test(key)) continue;
-    if (isHarmless(key, value, findFileKey(key)?.state === 'works')) settings.set(key, value);
+    if (isHarmless(key, value, isUsable(findFileKey(key)))) settings.set(key, value);
     else dropped.push(key);
   }
   for (const [name, { value }] of system) {
-    const isKnown = findProperty(name)?.state === 'works';
+    const isKnown = isUsable(findProperty(name));
     if (isKnown && isHarmless(name.replace(/^zookeeper\./, ''), value, isKnown)) properties.set(name, value);
     else dropped.push(`-D${name}`);
   }
