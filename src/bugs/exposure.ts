@@ -3,7 +3,7 @@ import { LabError } from '../base/errors.js';
 import { isAddress } from '../base/host-port.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { configurationOf } from '../config/hadoop/load.js';
-import { ID_KEYS, isHadoopKey } from '../config/hadoop/names.js';
+import { isHadoopKey } from '../config/hadoop/names.js';
 import { keySet, nameNodeIds, SHARED_EDITS } from '../config/hadoop/nameservice.js';
 import { may, object, type Shape } from '../drill/file/shape.js';
 import { count, text } from '../drill/file/words.js';
@@ -82,8 +82,7 @@ function holds(given: Exposure, site: Site): boolean {
   const { nameservice, nameNodeId } = site;
   const conf = site.unreadKeys.includes(key) ? configurationOf({}) : site.conf;
   // Hadoop ignores the suffix of any other key.
-  const effective = (name: string): string =>
-    ID_KEYS.includes(name) ? keySet(conf, name, nameservice, nameNodeId) : name;
+  const effective = (name: string): string => keySet(conf, name, nameservice, nameNodeId);
   const hostsIn = (name: string): readonly string[] => hostsOf(conf.get(effective(name)) ?? '');
   if (nameNodes !== undefined) return nameNodeIds(conf, nameservice).length >= nameNodes;
   if (journalNodes !== undefined) return hostsIn(SHARED_EDITS).length >= journalNodes;

@@ -183,10 +183,10 @@ export function nameNodeConfigFrom(conf: Configuration, options: NameNodeConfigO
       required: [...storage.requiredEditsDirs, ...checkedVolumes(conf)],
     }),
     trash: trashConfigFrom(conf),
-    automaticFailover: booleanOr(conf, keySet(conf, 'dfs.ha.automatic-failover.enabled', ns, nn), false),
+    automaticFailover: conf.getBoolean(keySet(conf, 'dfs.ha.automatic-failover.enabled', ns)),
     stateContext: conf.getBoolean('dfs.namenode.state.context.enabled'),
-    allowStaleReads: booleanOr(conf, 'dfs.ha.allow.stale.reads', false),
-    notBecomeActiveInSafeMode: booleanOr(conf, 'dfs.ha.nn.not-become-active-in-safemode', false),
+    allowStaleReads: conf.getBoolean('dfs.ha.allow.stale.reads'),
+    notBecomeActiveInSafeMode: conf.getBoolean('dfs.ha.nn.not-become-active-in-safemode'),
     restoresFailedStorage: conf.getBoolean('dfs.namenode.name.dir.restore'),
     tailEditsPeriodMs,
     tailEditsBackoffMaxMs: backoffMaxMs < tailEditsPeriodMs ? 0 : backoffMaxMs,
@@ -273,6 +273,10 @@ function topFrom(conf: Configuration): NameNodeConfig['top'] {
   return { minutes, users: conf.getInt('dfs.namenode.top.num.users') };
 }
 
+/** How often a checkpointer checks. Hadoop truncates a period below a second to 0, and then polls without a pause. */
+export const checkpointPollMsOf = (config: NameNodeConfig): number =>
+  Math.max(100, Math.min(config.checkpointCheckPeriodMs, config.checkpointPeriodMs));
+
 function checksumType(conf: Configuration): ChecksumTypeProto {
   const [type, key] = [checksumTypeOf(conf), 'dfs.checksum.type'];
   if (type === undefined)
@@ -324,10 +328,6 @@ function peersOf(conf: Configuration, ns: string | undefined, nn: string | undef
       rpc: optionalAddress(conf, 'dfs.namenode.servicerpc-address', ns, other.nameNodeId, 8021) ?? other.rpc,
       http: other.http,
     }));
-}
-
-function booleanOr(conf: Configuration, key: string, fallback: boolean): boolean {
-  return conf.get(key) === undefined ? fallback : conf.getBoolean(key);
 }
 
 /** Directories that must have free space, in addition to the edits directories. */

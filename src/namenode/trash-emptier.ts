@@ -27,12 +27,12 @@ export interface TrashConfig {
 }
 
 export function trashConfigFrom(conf: Configuration): TrashConfig {
-  const keepMs = Math.max(0, conf.getTimeMs('fs.trash.interval'));
+  const keepMs = Math.max(0, 60_000 * conf.getLong('fs.trash.interval'));
   const checkpointMs = 60_000 * conf.getDecimal('fs.trash.checkpoint.interval');
   return Object.freeze({
     keepMs,
     checkpointMs: checkpointMs > keepMs || checkpointMs <= 0 ? keepMs : checkpointMs,
-    homes: conf.get('dfs.user.home.dir.prefix') ?? '/user',
+    homes: conf.getText('dfs.user.home.dir.prefix') ?? '/user',
   });
 }
 

@@ -3,9 +3,9 @@
  * hosts have, and what it cannot run. Each key here has a row in test/predict/errors; any other refusal is a warning.
  */
 import type { LabError } from '../base/errors.js';
-import { ID_KEYS } from '../config/hadoop/names.js';
+import { isNumberType } from '../config/hadoop/key-types.js';
 import { keySet, SHARED_EDITS } from '../config/hadoop/nameservice.js';
-import { parseSize, parseTimeMs, timeKindOf } from '../config/hadoop/values.js';
+import { parseNumber } from '../config/hadoop/values.js';
 import { FILL_IN } from '../config/template.js';
 import { defaultAddress } from './rules/default-fs.js';
 import { hasOwnSharedEdits } from './shared-edits.js';
@@ -26,8 +26,12 @@ function failsWith(test: Test, subject: Subject, key: string): boolean {
 }
 
 /** The lab also refuses some numbers, such as a timeout of 0, with which Apache's daemons start. */
-const isNoNumber: Test = (value, _, key) => value !== '' && parseTimeMs(value, timeKindOf(key)) === undefined;
-const isNoSize: Test = (value) => value !== '' && parseSize(value) === undefined;
+const isNoNumber: Test = (value, { conf }, key) => {
+  const type = conf.typeOf(key);
+  return value !== '' && isNumberType(type) && parseNumber(value, type) === undefined;
+};
+/** Hadoop reads the reserved space through a helper class, so the table of types lacks it. */
+const isNoSize: Test = (value) => value !== '' && parseNumber(value, 'size') === undefined;
 
 const withJournalNodes =
   (test: Test): Test =>
@@ -40,9 +44,7 @@ const inZkfc =
   (_, subject, name) =>
     served(subject)
       .filter(({ automaticFailover }) => automaticFailover)
-      .flatMap(({ id, nameNodeIds }) =>
-        ID_KEYS.includes(name) ? nameNodeIds.map((nameNode) => keySet(subject.conf, name, id, nameNode)) : [name],
-      )
+      .flatMap(({ id, nameNodeIds }) => nameNodeIds.map((nameNode) => keySet(subject.conf, name, id, nameNode)))
       .some((key) => failsWith(test, subject, key));
 
 /** A NameNode skips the ids that have no address, and then needs two. */
@@ -76,7 +78,7 @@ export const HADOOP_REFUSALS: Readonly<Record<string, Test>> = {
   'dfs.qjournal.write-txns.timeout.ms': withJournalNodes(isNoNumber),
   'dfs.ha.tail-edits.period': isNoNumber,
   'dfs.heartbeat.interval': isNoNumber,
-  'dfs.blocksize': isNoSize,
+  'dfs.blocksize': isNoNumber,
   'dfs.replication': isNoNumber,
   'dfs.datanode.du.reserved': isNoSize,
 };

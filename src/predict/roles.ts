@@ -4,8 +4,8 @@
  */
 import { LabError } from '../base/errors.js';
 import { forLab } from '../config/hadoop/for-lab.js';
+import { keysTried } from '../config/hadoop/key-scopes.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
-import { suffixed } from '../config/hadoop/nameservice.js';
 import { clientOptionsFrom } from '../hdfs-client/config.js';
 import type { ClientOptions } from '../hdfs-client/failover-proxy-shell.js';
 import { journalNodeConfigFrom, type JournalNodeConfig } from '../journal/config.js';
@@ -67,9 +67,8 @@ export function resolveRoles(conf: LoadedConfiguration, services: readonly Servi
         const who = { nameserviceId: service.id, nameNodeId };
         const { config, keys } = resolve((it) => read(it, { ...who, user: USER }), runs(service) ? refused : []);
         const keyOf = (key: string): string =>
-          [suffixed(key, service.id, nameNodeId), suffixed(key, service.id), suffixed(key, nameNodeId)].find(
-            (each) => keys.has(each) && conf.untrimmed(each) !== undefined,
-          ) ?? key;
+          keysTried(key, service.id, nameNodeId).find((each) => keys.has(each) && conf.untrimmed(each) !== undefined) ??
+          key;
         return config === undefined ? [] : [{ ...who, config, keyOf }];
       }),
     );

@@ -1,7 +1,7 @@
 /**
  * What a ZKFC needs to know, taken from a Hadoop configuration: its own NameNode, the others of the nameservice,
  * ZooKeeper, and every time-out. Keys and precedence are those of DFSZKFailoverController and NNHAServiceTarget of
- * Hadoop 3.3.6: a key may carry `.<nameservice>.<namenode>` or `.<nameservice>`, the longer one wins.
+ * Hadoop 3.3.6; config/hadoop/key-scopes.ts has the order of the suffixes.
  */
 import { LabError } from '../base/errors.js';
 import { isWildcard } from '../base/host-port.js';
@@ -9,7 +9,6 @@ import type { ConnectionOptions } from '../zookeeper/client/connect-string.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { groupsFrom, type GroupsOf, type ReadFile } from '../config/hadoop/groups.js';
 import {
-  getSuffixed,
   keySet,
   listenHost,
   nameNodeIds,
@@ -49,6 +48,7 @@ export interface HaRpcConfig {
   readonly connectRetriesOnTimeouts: number;
   readonly pingIntervalMs: number;
   readonly gracefulFenceTimeoutMs: number;
+  /** Retries after a connection timeout. A refused connection is always retried once. */
   readonly gracefulFenceConnectionRetries: number;
   readonly newActiveTimeoutMs: number;
   readonly cliCheckTimeoutMs: number;
@@ -128,8 +128,9 @@ export function zkfcConfigFrom(
     );
   }
   const local = haTargetFrom(conf, nameserviceId, nameNodeId, options);
-  const own = (key: string): string | undefined => getSuffixed(conf, key, nameserviceId, nameNodeId);
-  const parent = own('ha.zookeeper.parent-znode') ?? '/hadoop-ha';
+  const keyOf = (key: string): string => keySet(conf, key, nameserviceId, nameNodeId);
+  const own = (key: string): string | undefined => conf.get(keyOf(key));
+  const parent = conf.getText(keyOf('ha.zookeeper.parent-znode')) ?? '/hadoop-ha';
   const bindHost = own('dfs.namenode.servicerpc-bind-host') || own('dfs.namenode.rpc-bind-host') || local.address.host;
   return Object.freeze<ZkfcConfig>({
     local,
@@ -138,11 +139,7 @@ export function zkfcConfigFrom(
     ),
     bind: Object.freeze({ host: listenHost(bindHost, options.address), port: local.zkfc.port }),
     quorum: own('ha.zookeeper.quorum') || undefined,
-    sessionTimeoutMs: positive(
-      own('ha.zookeeper.session-timeout.ms'),
-      'ha.zookeeper.session-timeout.ms',
-      'Invalid ZK session timeout',
-    ),
+    sessionTimeoutMs: sessionTimeoutOf(conf, keyOf('ha.zookeeper.session-timeout.ms')),
     parentZnode: `${parent.endsWith('/') ? parent : `${parent}/`}${nameserviceId}`,
     zookeeperAcl: own('ha.zookeeper.acl') ?? 'world:anyone:rwcda',
     zookeeperAuth: own('ha.zookeeper.auth') || undefined,
@@ -218,7 +215,7 @@ export function haTargetFrom(
   const address = parseHostPort(conf.get(addressKey)!, DEFAULT_RPC_PORT, `${conf.sourceOf(addressKey)}: ${addressKey}`);
   const lifelineKey = suffixed('dfs.namenode.lifeline.rpc-address', ns, nameNodeId);
   const lifelineText = conf.get(lifelineKey);
-  const own = (key: string): string | undefined => getSuffixed(conf, key, ns, nameNodeId);
+  const keyOf = (key: string): string => keySet(conf, key, ns, nameNodeId, zkfcOf?.nameNodeId);
   return Object.freeze<HaTarget>({
     nameserviceId: ns,
     nameNodeId,
@@ -227,13 +224,9 @@ export function haTargetFrom(
       lifelineText === undefined
         ? undefined
         : parseHostPort(lifelineText, undefined, `${conf.sourceOf(lifelineKey)}: ${lifelineKey}`),
-    zkfc: Object.freeze({
-      host: address.host,
-      port: port(own('dfs.ha.zkfc.port') ?? '8019', `${conf.sourceOf('dfs.ha.zkfc.port')}: dfs.ha.zkfc.port`),
-    }),
-    autoFailoverEnabled:
-      (getSuffixed(conf, 'dfs.ha.automatic-failover.enabled', ns) ?? 'false').toLowerCase() === 'true',
-    fencingMethods: own('dfs.ha.fencing.methods'),
+    zkfc: Object.freeze({ host: address.host, port: portOf(conf, keyOf('dfs.ha.zkfc.port')) }),
+    autoFailoverEnabled: conf.getBoolean(keyOf('dfs.ha.automatic-failover.enabled')),
+    fencingMethods: conf.get(keyOf('dfs.ha.fencing.methods')),
     environment: once(() => targetEnvironment(conf, { nameserviceId: ns, nameNodeId }, zkfcOf)),
   });
 }
@@ -255,16 +248,18 @@ function onlyNameservice(conf: Configuration): string {
   throw new LabError('BAD_CONFIG', `Unable to determine the name service ID.${more}`);
 }
 
-function positive(text: string | undefined, key: string, fault: string): number {
-  const value = Number((text ?? '10000').trim());
-  if (!Number.isSafeInteger(value) || value <= 0)
-    throw new LabError('BAD_CONFIG', `${key}: ${fault} ${text}`, { remedy: 'specify it in milliseconds' });
-  return value;
+function sessionTimeoutOf(conf: Configuration, key: string): number {
+  const timeoutMs = conf.getTimeMs(key);
+  if (timeoutMs > 0) return timeoutMs;
+  throw new LabError('BAD_CONFIG', `${conf.sourceOf(key)}: ${key}: Invalid ZK session timeout ${timeoutMs}`, {
+    remedy: 'specify it in milliseconds',
+  });
 }
 
-function port(text: string, key: string): number {
-  const value = Number(text.trim());
-  if (!Number.isSafeInteger(value) || value < 0 || value > 65535)
-    throw new LabError('BAD_CONFIG', `${key}: "${text}" is not a port`, { remedy: 'a port is 1 to 65535' });
-  return value;
+function portOf(conf: Configuration, key: string): number {
+  const port = conf.getInt(key);
+  if (port >= 0 && port <= 65535) return port;
+  throw new LabError('BAD_CONFIG', `${conf.sourceOf(key)}: ${key}: "${port}" is not a port`, {
+    remedy: 'a port is 1 to 65535',
+  });
 }

@@ -25,11 +25,14 @@ export interface FailoverControllerOptions {
   readonly source: RequestSource;
 }
 
-/** Briefly, and with one more attempt to connect: whom nobody reaches is fenced. */
+/**
+ * FailoverController sets both retry counts from its key. HAServiceTarget then resets the count for refused connections
+ * to 1, so the key limits only the retries after a timeout.
+ */
 export function gracefulFencePatience(rpc: HaRpcConfig): Patience {
   return {
     timeoutMs: rpc.gracefulFenceTimeoutMs,
-    connectRetries: rpc.gracefulFenceConnectionRetries,
+    connectRetries: 1,
     connectRetriesOnTimeouts: rpc.gracefulFenceConnectionRetries,
   };
 }

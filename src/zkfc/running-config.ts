@@ -1,11 +1,12 @@
 /** The settings that a ZKFC reports when it starts. */
+import { orElse } from '../base/or-else.js';
 import type { FenceOutline, RunningConfig } from '../base/running-config.js';
 import { modelCommand } from '../base/trivial-command.js';
 import { parseConnectString } from '../zookeeper/client/connect-string.js';
 import type { ZkfcConfig } from './config.js';
 import { parseFencingMethods, parseSshArgument, shellCommandsOf, type FencingMethod } from './fencing/methods.js';
 
-/** The quorum and the fencing methods must already have been validated. */
+/** The quorum must already have been validated. */
 export function runningConfigOf({
   local,
   others,
@@ -14,11 +15,11 @@ export function runningConfigOf({
   health,
   threadDump,
 }: ZkfcConfig): RunningConfig {
-  // Methods that differ between NameNodes are not modelled.
-  const isUniform = others.every(({ fencingMethods }) => fencingMethods === local.fencingMethods);
+  // A ZKFC fences only the other NameNodes. Methods that differ between them are not modelled.
+  const [methods = '', ...different] = new Set(others.map(({ fencingMethods = '' }) => fencingMethods));
   return {
     zkfc: {
-      fencing: isUniform ? parseFencingMethods(local.fencingMethods ?? '').map(outlineOf) : [{ type: 'script' }],
+      fencing: different.length === 0 ? outlinesOf(methods) : [{ type: 'script' }],
       nameNodes: Object.fromEntries([local, ...others].map(({ nameNodeId, address }) => [nameNodeId, address])),
       servers: parseConnectString(quorum ?? '').servers,
       sessionTimeoutMs,
@@ -26,6 +27,12 @@ export function runningConfigOf({
       threadDumpTimeoutMs: threadDump.timeoutMs,
     },
   };
+}
+
+/** A ZKFC validates only its own NameNode's methods at its start. With another's invalid methods, each fence fails. */
+function outlinesOf(methods: string): readonly FenceOutline[] {
+  const failing: FenceOutline = { type: 'constant', succeeds: false, takesMs: 0 };
+  return orElse(() => parseFencingMethods(methods).map(outlineOf), [failing]);
 }
 
 function outlineOf({ kind, argument }: FencingMethod): FenceOutline {

@@ -5,47 +5,8 @@
  */
 import { emptyEnvironment } from '../base/environment.js';
 import type { Configuration } from '../config/hadoop/contract.js';
-import { suffixed } from '../config/hadoop/nameservice.js';
-
-/** Keys that a NameNode or nameservice may have to itself. */
-const NAMENODE_KEYS: readonly string[] = [
-  'dfs.namenode.rpc-address',
-  'dfs.namenode.rpc-bind-host',
-  'dfs.namenode.name.dir',
-  'dfs.namenode.edits.dir',
-  'dfs.namenode.shared.edits.dir',
-  'dfs.namenode.checkpoint.dir',
-  'dfs.namenode.checkpoint.edits.dir',
-  'dfs.namenode.lifeline.rpc-address',
-  'dfs.namenode.lifeline.rpc-bind-host',
-  'dfs.namenode.servicerpc-address',
-  'dfs.namenode.servicerpc-bind-host',
-  'dfs.namenode.http-address',
-  'dfs.namenode.https-address',
-  'dfs.namenode.http-bind-host',
-  'dfs.namenode.https-bind-host',
-  'dfs.namenode.keytab.file',
-  'dfs.namenode.secondary.http-address',
-  'dfs.namenode.secondary.https-address',
-  'dfs.secondary.namenode.keytab.file',
-  'dfs.namenode.backup.address',
-  'dfs.namenode.backup.http-address',
-  'dfs.namenode.backup.dnrpc-address',
-  'dfs.namenode.kerberos.principal',
-  'dfs.namenode.kerberos.internal.spnego.principal',
-  'dfs.ha.fencing.methods',
-  'dfs.ha.zkfc.port',
-];
-/** Keys that a nameservice may have to itself. */
-const NAMESERVICE_KEYS: readonly string[] = ['dfs.ha.automatic-failover.enabled'];
-/** Keys that a ZKFC reads for its own NameNode. */
-const ZKFC_KEYS: readonly string[] = [
-  'ha.zookeeper.session-timeout.ms',
-  'ha.zookeeper.quorum',
-  'ha.zookeeper.parent-znode',
-  'ha.zookeeper.acl',
-  'ha.zookeeper.auth',
-];
+import { NAMENODE_KEYS, NAMESERVICE_KEYS, ZKFC_KEYS } from '../config/hadoop/key-scopes.js';
+import { keySet } from '../config/hadoop/nameservice.js';
 
 /** What Hadoop's own programs put into their configuration while they start. */
 const SET_BY_PROGRAMS: Readonly<Record<string, string>> = { 'mapreduce.client.genericoptionsparser.used': 'true' };
@@ -95,8 +56,7 @@ function targetSettings(
 function makeGeneric(settings: Map<string, string>, conf: Configuration, name: NameNodeName): void {
   settings.set('dfs.nameservice.id', name.nameserviceId);
   settings.set('dfs.ha.namenode.id', name.nameNodeId);
-  copy(settings, conf, name, NAMENODE_KEYS);
-  copy(settings, conf, { nameserviceId: name.nameserviceId, nameNodeId: undefined }, NAMESERVICE_KEYS);
+  copy(settings, conf, name, [...NAMENODE_KEYS, ...NAMESERVICE_KEYS]);
   const address = settings.get('dfs.namenode.rpc-address');
   if (address !== undefined) settings.set('fs.defaultFS', `hdfs://${address}`);
 }
@@ -104,11 +64,11 @@ function makeGeneric(settings: Map<string, string>, conf: Configuration, name: N
 function copy(
   settings: Map<string, string>,
   conf: Configuration,
-  { nameserviceId, nameNodeId }: { readonly nameserviceId: string; readonly nameNodeId: string | undefined },
+  { nameserviceId, nameNodeId }: NameNodeName,
   keys: readonly string[],
 ): void {
   for (const key of keys) {
-    const value = conf.get(suffixed(key, nameserviceId, nameNodeId)) ?? conf.get(suffixed(key, nameserviceId));
-    if (value !== undefined) settings.set(key, value);
+    const own = keySet(conf, key, nameserviceId, nameNodeId);
+    if (own !== key) settings.set(key, conf.getText(own)!);
   }
 }

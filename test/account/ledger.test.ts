@@ -52,7 +52,7 @@ test.each([
   ['expire', ['ha.zookeeper.session-timeout.ms'], ['tickTime']],
   ['elect', ['initLimit'], ['tickTime']],
   ['fence', ['ipc.client.connect.timeout'], [RETRIES]],
-  ['fence', ['ipc.client.connect.retry.interval'], [RETRIES]],
+  ['fence', ['ipc.client.connect.retry.interval'], []],
   ['fence', ['dfs.ha.fencing.ssh.connect-timeout'], []],
   ['detect', ['ipc.client.connect.timeout'], []],
 ])('in %s, %j also depends on %j', (phase, keys, others) => {

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { directoryOf, DISTRIBUTIONS } from '../../src/cluster/runtime/apache/release.js';
 import { CLASS_KEYS } from '../../src/config/hadoop/class-names.js';
+import { isDuration, keyTypeOf } from '../../src/config/hadoop/key-types.js';
 import { HADOOP_NAMES } from '../../src/config/hadoop/names.js';
-import { timeKindOf } from '../../src/config/hadoop/values.js';
 import { ZOOKEEPER_KEYS } from '../../src/config/zookeeper/keys.js';
 
 /** The size of a constant after its tag, by tag. Tag 1 is a text with a length of its own. */
@@ -24,7 +24,7 @@ function textsIn(bytes) {
   return texts;
 }
 
-const TIME_KEYS = [...HADOOP_NAMES].filter((key) => timeKindOf(key).takesUnit);
+const TIME_KEYS = [...HADOOP_NAMES].filter((key) => isDuration(keyTypeOf(key)));
 const known = new Map();
 
 /** The texts in a release's classes, which include the classes' names, and the times that it reads as integers. */

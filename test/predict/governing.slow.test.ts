@@ -37,7 +37,7 @@ async function sampleOf(failure: FailureName, keys: KeyOverrides = {}, from = so
 
 const RETRIES = 'ha.failover-controller.graceful-fence.connection.retries';
 const SESSION = ['ha.zookeeper.session-timeout.ms', 'tickTime'];
-const REFUSED = ['ipc.client.connect.retry.interval', RETRIES];
+const REFUSED = ['ipc.client.connect.retry.interval'];
 
 const GOVERNED = {
   'active-killed': { fence: REFUSED },
@@ -81,6 +81,11 @@ describe('a key that governs a phase changes it', { timeout: 120_000 }, () => {
     expect(was).toBeGreaterThan(500);
     expect(Math.abs(is - was) / was).toBeGreaterThan(0.15);
   });
+});
+
+test.each(['0', '6'])('%s graceful-fence retries leave the one retry after a refused connection', async (retries) => {
+  const { phases } = await sampleOf('active-killed', { hadoop: { [RETRIES]: retries } });
+  expect(phases.fence).toBe((await usual('active-killed')).phases.fence);
 });
 
 test('a dark host that carries the leader too costs syncLimit ticks more', { timeout: 60_000 }, async () => {

@@ -131,9 +131,9 @@ test.each([
   [{ 'dfs.ha.namenodes.ns': 'nn2,nn3' }, 'namenode ID', 'dfs.ha.namenodes.ns names nn2, nn3'],
   [{ 'dfs.ha.namenodes.ns': 'nn1,nn3' }, 'service address', 'set dfs.namenode.rpc-address.ns.nn3'],
   [{ 'ha.zookeeper.session-timeout.ms': '0' }, 'Invalid ZK session timeout 0', 'milliseconds'],
-  [{ 'ha.zookeeper.session-timeout.ms': '10s' }, 'Invalid ZK session timeout 10s', 'milliseconds'],
+  [{ 'ha.zookeeper.session-timeout.ms': '10s' }, '"10s" is not a whole number of milliseconds', 'milliseconds'],
   [{ 'dfs.ha.zkfc.port': '-1' }, '"-1" is not a port', '65535'],
-  [{ 'dfs.ha.zkfc.port': 'zkfc' }, '"zkfc" is not a port', '65535'],
+  [{ 'dfs.ha.zkfc.port': 'zkfc' }, '"zkfc" is not a whole number', 'a whole number'],
   [{ 'dfs.namenode.http-address': 'm1:web' }, 'dfs.namenode.http-address: "m1:web"', 'a colon and a port'],
   [{ 'dfs.namenode.lifeline.rpc-address.ns.nn1': 'm1' }, 'lifeline.rpc-address.ns.nn1: "m1"', 'a colon and a port'],
 ])('%j is a configuration error with a remedy', (settings, message, remedy) => {

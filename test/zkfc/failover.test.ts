@@ -152,10 +152,13 @@ describe('the active is lost', () => {
     expect(cluster.active()).toBe(standby);
   });
 
-  test('killed, with the timers of the fast profile: nobody waits for any of them', async () => {
+  test('killed, with the timers of the fast profile: the only wait is for one more connection attempt', async () => {
     const { cluster, active, standby } = await elected(17, OVERLAYS.fast.hadoop);
     cluster.cluster.kill(active);
-    expect(await cluster.until('takeover', () => cluster.active() === standby, 10_000)).toBeLessThan(60);
+    const tookMs = await cluster.until('takeover', () => cluster.active() === standby, 10_000);
+    const retryMs = Number(OVERLAYS.fast.hadoop['ipc.client.connect.retry.interval']);
+    expect(tookMs).toBeGreaterThan(retryMs);
+    expect(tookMs).toBeLessThan(retryMs + 60);
     expect(cluster.fenced).toEqual([active]);
     expect(cluster.faults).toEqual([]);
   });

@@ -8,7 +8,6 @@ import type { Configuration } from './contract.js';
 import { refuseUnsupported } from './keys-refused.js';
 import type { LoadedConfiguration } from './load.js';
 import {
-  getSuffixed,
   keySet,
   nameNodeIds,
   nameNodesOf,
@@ -116,7 +115,7 @@ function nameserviceOf(conf: LoadedConfiguration, id: string): Nameservice {
 }
 
 export function electionZnodeOf(conf: Configuration, id: string): string {
-  const parent = getSuffixed(conf, 'ha.zookeeper.parent-znode', id) ?? '/hadoop-ha';
+  const parent = conf.getText(keySet(conf, 'ha.zookeeper.parent-znode', id)) ?? '/hadoop-ha';
   const chroot = /\/.*$/.exec(conf.get('ha.zookeeper.quorum') ?? '')?.[0] ?? '';
   return `${chroot.replace(/\/+$/, '')}${parent.replace(/\/*$/, '/')}${id}`;
 }

@@ -1,7 +1,9 @@
+import type { KeyType } from './key-types.js';
+
 /**
  * A loaded Hadoop configuration: `*-site.xml` over Hadoop 3.3.6's defaults, deprecated names mapped, `${...}` expanded
  * when a value is read. Every getter throws LabError `BAD_CONFIG` that names the file, line, key and value when the
- * value does not parse.
+ * value does not parse. The getters of numbers parse a value as Hadoop's own call for that key does (key-types.ts).
  */
 export interface Configuration {
   /**
@@ -9,6 +11,10 @@ export interface Configuration {
    * ones.
    */
   get(key: string): string | undefined;
+  /** As `get`, but with its white space where Hadoop does not trim the key. */
+  getText(key: string): string | undefined;
+  /** How the assumed release of Hadoop reads the key. */
+  typeOf(key: string): KeyType | undefined;
   getInt(key: string): number;
   /** The greatest, by which people say "never", are not exact. */
   getLong(key: string): number;
@@ -16,7 +22,7 @@ export interface Configuration {
   /** Bytes. */
   getSize(key: string): number;
   getDecimal(key: string): number;
-  /** A bare number is in the unit that Hadoop gives the key; a unit (ns us ms s m h d) is taken where it takes one. */
+  /** A duration, which may have a unit (ns us ms s m h d), or an integer that counts milliseconds. */
   getTimeMs(key: string): number;
   /** Of a wait that 0 makes endless, as for Java's sockets: Infinity then. */
   getLimitMs(key: string): number;

@@ -7,8 +7,8 @@ import { LabError } from '../../base/errors.js';
 import { limitError, LIMITS } from '../../base/limits.js';
 
 const MAX_SUBSTITUTIONS = 20;
-/** Innermost first: a name holds no `$`, brace or blank. */
-const VARIABLE = /\$\{([^\s${}]+)\}/;
+/** Innermost first: a name holds no `$`, closing brace or space. */
+const VARIABLE = /\$\{([^ $}]+)\}/;
 
 export interface Surroundings {
   readonly env: Readonly<Record<string, string | undefined>>;

@@ -165,7 +165,8 @@ export const WORKING_KEYS: Readonly<Record<string, string>> = {
   'dfs.storage.policy.permissions.superuser-only': 'only the superuser sets storage policies',
   'ha.failover-controller.active-standby-elector.zk.op.retries': 'Number of retries of ZooKeeper operations',
   'ha.failover-controller.cli-check.rpc-timeout.ms': "Timeout of haadmin's state and health queries",
-  'ha.failover-controller.graceful-fence.connection.retries': 'Timeout for asking the old active to become standby',
+  'ha.failover-controller.graceful-fence.connection.retries':
+    'Retries after a connection timeout when the old active is asked to become standby; a refusal is retried once',
   'ha.failover-controller.graceful-fence.rpc-timeout.ms': 'Timeout for asking the old active to become standby',
   'ha.failover-controller.new-active.rpc-timeout.ms': 'Timeout for asking a NameNode to become active',
   'ha.health-monitor.check-interval.ms': 'Interval between health checks',

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { hasCode, LabError, messageOf } from '../../base/errors.js';
 import { checkLimit, limitError } from '../../base/limits.js';
 import type { Files } from '../files.js';
+import { javaTrim } from '../properties.js';
 import type { Configuration } from './contract.js';
 import { CODE_DEFAULTS } from './defaults.js';
 import { currentName } from './deprecated.js';
@@ -15,8 +16,10 @@ import { expand, type Surroundings } from './expand.js';
 import { CORE_DEFAULTS } from './gen/core-default.js';
 import { HDFS_DEFAULTS } from './gen/hdfs-default.js';
 import type { ImageEnv } from './image-env.js';
+import { withoutIds } from './key-scopes.js';
+import { isDuration, isNumberType, keyTypeOf, type KeyType, type KeyTypes, type NumberType } from './key-types.js';
 import { RANGES } from './ranges.js';
-import { parseBoolean, parseDecimal, parseInteger, parseList, parseSize, parseTimeMs, timeKindOf } from './values.js';
+import { NUMBER_SYNTAX, parseBoolean, parseList, parseNumber } from './values.js';
 import { readPropertyFile, type Property } from './xml.js';
 import { shownHadoopValue } from './shown.js';
 
@@ -70,6 +73,8 @@ export interface LoadOptions {
 export interface ReleaseDefaults {
   readonly core: Readonly<Record<string, string | null>>;
   readonly hdfs: Readonly<Record<string, string | null>>;
+  /** The keys that the release reads with another getter, or that 3.3.6 does not read. */
+  readonly types?: KeyTypes;
 }
 
 /** The source of a value that was set with `-D`, `-fs` or `-jt`. */
@@ -169,11 +174,10 @@ export function configurationIn(
   }
   apply(hdfs);
   for (const { value, source, writtenAs } of settings.values()) {
-    const standard = defaultOf(currentName(writtenAs), defaults);
-    if (parseBoolean(standard ?? '') === undefined || parseBoolean(value) !== undefined || /\$|^\s*$/.test(value))
-      continue;
+    const standard = booleanDefaultOf(currentName(writtenAs), defaults);
+    if (standard === undefined || parseBoolean(value) !== undefined || /\$|^[ \t\r\n]*$/.test(value)) continue;
     warnings.push(
-      `${source}: ${writtenAs}: "${value.trim()}" is neither true nor false; using the default, ${standard}`,
+      `${source}: ${writtenAs}: "${javaTrim(value)}" is neither true nor false; using the default, ${standard}`,
     );
   }
   const source = options.overlaySource ?? 'overlay';
@@ -214,7 +218,7 @@ function say(settings: Map<string, Setting>, { properties = [], fs, jt }: Comman
     if (jt === 'local') set('mapreduce.framework.name', jt);
     set('yarn.resourcemanager.address', jt);
   }
-  for (const [key, value] of properties) set(key.trim(), value);
+  for (const [key, value] of properties) set(javaTrim(key), value);
 }
 
 /** What `-fs` may leave out, as FileSystem.fixName puts it in. */
@@ -225,6 +229,11 @@ function defaultFsOf(text: string): string {
 function defaultOf(name: string, release?: ReleaseDefaults): string | undefined {
   const changed = release && (valueIn(release.hdfs, name) ?? valueIn(release.core, name));
   return changed ?? valueIn(HDFS_DEFAULTS, name) ?? valueIn(CORE_DEFAULTS, name) ?? valueIn(CODE_DEFAULTS, name);
+}
+
+/** What Hadoop uses for a value that is neither true nor false, even if the key has a suffix and the plain key is set. */
+function booleanDefaultOf(name: string, release?: ReleaseDefaults): boolean | undefined {
+  return parseBoolean(defaultOf(name, release) ?? defaultOf(withoutIds(name), release) ?? '');
 }
 
 function valueIn(table: ReleaseDefaults['core'], name: string): string | undefined {
@@ -261,14 +270,16 @@ class Loaded implements LoadedConfiguration {
   }
 
   get(key: string): string | undefined {
-    const name = currentName(key);
-    const text = this.#written(name);
-    if (text === undefined) return undefined;
-    try {
-      return expand(text, (other) => this.#written(currentName(other)), this.#around).trim();
-    } catch (error) {
-      throw this.#bad(key, messageOf(error));
-    }
+    const text = this.#expand(key);
+    return text && javaTrim(text);
+  }
+
+  getText(key: string): string | undefined {
+    return this.typeOf(key) === 'untrimmed' ? this.#expand(key) : this.get(key);
+  }
+
+  typeOf(key: string): KeyType | undefined {
+    return keyTypeOf(currentName(key), this.#defaults?.types);
   }
 
   systemProperty(name: string): string | undefined {
@@ -276,31 +287,31 @@ class Loaded implements LoadedConfiguration {
   }
 
   getInt(key: string): number {
-    return this.#parsed(key, (text) => parseInteger(text, 32), 'a whole number of 32 bits');
+    return this.#number(key, 'int');
   }
 
   getLong(key: string): number {
-    return this.#parsed(key, (text) => parseInteger(text, 64), 'a whole number');
+    return this.#number(key, 'long');
   }
 
   getBoolean(key: string): boolean {
-    const fallback = defaultOf(currentName(key), this.#defaults);
-    return this.#parsed(key, (text) => parseBoolean(text) ?? parseBoolean(fallback ?? ''), 'true or false');
+    const fallback = booleanDefaultOf(currentName(key), this.#defaults);
+    return this.#parsed(key, (text) => parseBoolean(text) ?? fallback, 'true or false');
   }
 
   getSize(key: string): number {
-    return this.#parsed(key, parseSize, 'a number of bytes, or a number with k, m or g');
+    return this.#number(key, 'size');
   }
 
   getDecimal(key: string): number {
-    return this.#parsed(key, parseDecimal, 'a number');
+    return this.#number(key, 'decimal');
   }
 
   getTimeMs(key: string): number {
-    const kind = timeKindOf(currentName(key));
-    const unit = { ms: 'milliseconds', s: 'seconds', m: 'minutes' }[kind.bareUnit];
-    const what = kind.takesUnit ? 'a time such as 20s' : `a whole number of ${unit}, without a unit`;
-    return this.#parsed(key, (text) => parseTimeMs(text, kind), what);
+    const type = this.typeOf(key);
+    const isTooLarge = type === 'int' && /^\d{10,}$/.test(this.get(key) ?? '');
+    const what = isDuration(type) || isTooLarge ? undefined : 'a whole number of milliseconds, without a unit';
+    return this.#number(key, 'long', what);
   }
 
   getLimitMs(key: string): number {
@@ -309,8 +320,8 @@ class Loaded implements LoadedConfiguration {
   }
 
   getList(key: string): readonly string[] {
-    const value = this.get(key);
-    return value === undefined ? [] : parseList(value);
+    const items = parseList(this.get(key) ?? '');
+    return this.typeOf(key) === 'set' ? [...new Set(items)] : items;
   }
 
   sourceOf(key: string): string {
@@ -382,6 +393,23 @@ class Loaded implements LoadedConfiguration {
   #sorted(names: readonly string[], valueOf: (name: string) => string): Map<string, string> {
     const current = new Set(names.filter((name) => currentName(name) === name));
     return new Map([...current].sort().map((name) => [name, valueOf(name)]));
+  }
+
+  #expand(key: string): string | undefined {
+    const text = this.#written(currentName(key));
+    if (text === undefined) return undefined;
+    try {
+      return expand(text, (other) => this.#written(currentName(javaTrim(other))), this.#around);
+    } catch (error) {
+      throw this.#bad(key, messageOf(error));
+    }
+  }
+
+  /** Parses the value as Hadoop's call for this key does. `otherwise` is the type of a key that the table lacks. */
+  #number(key: string, otherwise: NumberType, what?: string): number {
+    const declared = this.typeOf(key);
+    const type = isNumberType(declared) ? declared : otherwise;
+    return this.#parsed(key, (text) => parseNumber(text, type), what ?? NUMBER_SYNTAX[type]);
   }
 
   #written(name: string): string | undefined {

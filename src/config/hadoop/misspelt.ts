@@ -2,8 +2,9 @@
 import { nearestSpelling, nearestWord, spellingIndex } from '../../base/nearest.js';
 import { currentName } from './deprecated.js';
 import { THE_LAB } from './for-lab.js';
+import { ID_KEYS } from './key-scopes.js';
 import type { LoadedConfiguration } from './load.js';
-import { ID_KEYS, isHadoopKey, namesLike, splitKey, splitsOf, suffixesOf, type SplitKey } from './names.js';
+import { isHadoopKey, namesLike, splitKey, splitsOf, suffixesOf, type SplitKey } from './names.js';
 import { suffixed } from './nameservice.js';
 
 export interface JudgedKey extends SplitKey {

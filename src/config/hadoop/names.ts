@@ -6,25 +6,8 @@ import { DEPRECATED_KEYS } from './deprecated.js';
 import { CORE_DEFAULTS } from './gen/core-default.js';
 import { HDFS_DEFAULTS } from './gen/hdfs-default.js';
 import { RELEASE_DEFAULTS } from './gen/release-defaults.js';
+import { ID_KEYS } from './key-scopes.js';
 import { findHadoopKey, HADOOP_KEYS } from './keys.js';
-
-/**
- * The keys that a nameservice or NameNode can have to itself, by a suffix: NameNode.NAMENODE_SPECIFIC_KEYS and
- * NAMESERVICE_SPECIFIC_KEYS, ZKFailoverController.ZKFC_CONF_KEYS, and those that append the id themselves.
- */
-export const ID_KEYS: readonly string[] = `dfs.client.failover.proxy.provider dfs.client.failover.random.order
-  dfs.client.failover.resolve-needed dfs.client.failover.resolver.impl dfs.client.failover.resolver.useFQDN
-  dfs.ha.automatic-failover.enabled dfs.ha.fencing.methods dfs.ha.namenode.id dfs.ha.namenodes dfs.ha.zkfc.port
-  dfs.journalnode.edits.dir dfs.namenode.edits.dir dfs.namenode.name.dir dfs.namenode.shared.edits.dir
-  dfs.namenode.checkpoint.dir dfs.namenode.checkpoint.edits.dir
-  dfs.namenode.rpc-address dfs.namenode.rpc-bind-host dfs.namenode.servicerpc-address dfs.namenode.servicerpc-bind-host
-  dfs.namenode.http-address dfs.namenode.http-bind-host dfs.namenode.https-address dfs.namenode.https-bind-host
-  dfs.namenode.lifeline.rpc-address dfs.namenode.lifeline.rpc-bind-host
-  dfs.namenode.backup.address dfs.namenode.backup.dnrpc-address dfs.namenode.backup.http-address
-  dfs.namenode.secondary.http-address dfs.namenode.secondary.https-address dfs.secondary.namenode.keytab.file
-  dfs.namenode.keytab.file dfs.namenode.kerberos.principal dfs.namenode.kerberos.internal.spnego.principal
-  ha.zookeeper.acl ha.zookeeper.auth ha.zookeeper.parent-znode ha.zookeeper.quorum
-  ha.zookeeper.session-timeout.ms`.split(/\s+/);
 
 const STORAGE_TYPE_KEYS = ['dfs.datanode.du.reserved', 'dfs.datanode.du.reserved.pct'].flatMap((name) =>
   ['disk', 'ssd', 'archive', 'ram_disk', 'nvdimm', 'provided'].map((type) => `${name}.${type}`),

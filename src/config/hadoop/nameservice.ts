@@ -5,8 +5,12 @@
 import { LabError } from '../../base/errors.js';
 import { isAddress, isWildcard, parseHostPort as parseAddress } from '../../base/host-port.js';
 import { checkLimit, type LimitName } from '../../base/limits.js';
+import { javaTrim } from '../properties.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import type { Configuration } from './contract.js';
+import { keysTried, suffixed } from './key-scopes.js';
+
+export { suffixed };
 
 export interface HostPort {
   readonly host: string;
@@ -76,7 +80,7 @@ const URI_HOST = /^([a-z\d]([a-z\d-]*[a-z\d])?\.)*[a-z]([a-z\d-]*[a-z\d])?\.?$|^
 /** The same for ZooKeeper, which takes any name. */
 function parseServer(text: string, defaultPort: number | undefined, where: string): HostPort {
   // Behind a scheme a path may follow, and says nothing; without one it makes no address, not even a slash.
-  const found = parseAddress(/^\w+:\/\/([^/]*)/.exec(text.trim())?.[1] ?? text.trim());
+  const found = parseAddress(/^\w+:\/\/([^/]*)/.exec(javaTrim(text))?.[1] ?? javaTrim(text));
   const port = found?.port ?? defaultPort;
   if (found !== undefined && port !== undefined && !PLACEHOLDER.test(text) && !SEPARATOR.test(text))
     return { host: found.host, port };
@@ -101,12 +105,7 @@ function notHostPort(text: string, where: string, remedy: string): LabError {
   });
 }
 
-/** `base`, or `base.ns`, `base.ns.nn`. */
-export function suffixed(base: string, ...suffixes: (string | undefined)[]): string {
-  return [base, ...suffixes.filter((suffix) => suffix !== undefined && suffix !== '')].join('.');
-}
-
-/** The value under the longest suffix that is set: `key.ns.nn`, `key.ns` / `key.nn`, then `key`. */
+/** The value that Hadoop uses for a nameservice or NameNode, under the suffixes that the key takes. */
 export function getSuffixed(
   conf: Configuration,
   key: string,
@@ -116,10 +115,10 @@ export function getSuffixed(
   return conf.get(keySet(conf, key, nameserviceId, nameNodeId));
 }
 
-/** The key under which getSuffixed finds its value, `key` itself if none is set. */
-export function keySet(conf: Configuration, key: string, nameserviceId?: string, nameNodeId?: string): string {
-  const tries = [suffixed(key, nameserviceId, nameNodeId), suffixed(key, nameserviceId), suffixed(key, nameNodeId)];
-  return tries.find((candidate) => candidate !== key && conf.get(candidate) !== undefined) ?? key;
+/** The first of keysTried that is set, or else the last of them. */
+export function keySet(conf: Configuration, ...lookup: Parameters<typeof keysTried>): string {
+  const keys = keysTried(...lookup);
+  return keys.slice(0, -1).find((key) => conf.get(key) !== undefined) ?? keys.at(-1)!;
 }
 
 export function nameserviceIds(conf: Configuration): readonly string[] {
@@ -340,13 +339,13 @@ export function parseQuorumJournal(
   text: string,
   where: string,
 ): { readonly nodes: readonly HostPort[]; readonly journal: string } {
-  const match = /^qjournal:\/\/([^/]+)\/([^/]+)\/?$/.exec(text.trim());
+  const match = /^qjournal:\/\/([^/]+)\/([^/]+)\/?$/.exec(javaTrim(text));
   if (match === null) {
     throw new LabError('BAD_CONFIG', `${where}: "${text}" is not a quorum journal`, {
       remedy: 'write qjournal://m1:8485;m2:8485;m3:8485/journal-name',
     });
   }
-  const nodes = match[1]!.split(';').filter((part) => part.trim() !== '');
+  const nodes = match[1]!.split(';').filter((part) => javaTrim(part) !== '');
   checkLimit('hosts', nodes.length, where);
   return { nodes: nodes.map((part) => parseHostPort(part, 8485, where)), journal: match[2]! };
 }
@@ -369,7 +368,7 @@ export function zooKeeperQuorum(
   const servers = text.replace(/\/.*$/, '').split(',');
   checkLimit('hosts', servers.length, where);
   // ZooKeeper's client skips empty items, such as the last one of a list that a template's loop wrote.
-  const named = servers.filter((part) => part.trim() !== '');
+  const named = servers.filter((part) => javaTrim(part) !== '');
   return (named.length > 0 ? named : servers).map((part) => parseServer(part, 2181, where));
 }
 

@@ -4,7 +4,15 @@
  */
 import { hostPortText } from '../../base/host-port.js';
 import type { LoadedConfiguration } from './load.js';
-import { hostKey, keySet, nameNodesOf, ownNameserviceIds, suffixed, type NameNodeAddress } from './nameservice.js';
+import {
+  getSuffixed,
+  hostKey,
+  keySet,
+  nameNodesOf,
+  ownNameserviceIds,
+  suffixed,
+  type NameNodeAddress,
+} from './nameservice.js';
 
 const HTTP = 'dfs.namenode.http-address';
 const ZKFC_PORT = 'dfs.ha.zkfc.port';
@@ -19,10 +27,8 @@ export interface Apart {
 export function nameNodesApart(conf: LoadedConfiguration): Apart {
   const settings = new Map<string, string>();
   const warnings: string[] = [];
-  for (const nodes of groupsBy(
-    ownNameserviceIds(conf).flatMap((id) => nameNodesOf(conf, id)),
-    ({ rpc }) => hostKey(rpc.host),
-  )) {
+  const all = ownNameserviceIds(conf).flatMap((id) => nameNodesOf(conf, id));
+  for (const nodes of groupsBy(all, ({ rpc }) => hostKey(rpc.host))) {
     if (nodes.length === 1) continue;
     const taken = new Set(nodes.flatMap(({ rpc, serviceRpc, lifelineRpc }) => portsOf(rpc, serviceRpc, lifelineRpc)));
     const used = new Set<string>();
@@ -36,6 +42,12 @@ export function nameNodesApart(conf: LoadedConfiguration): Apart {
         );
     }
   }
+  // A ZKFC expects a peer that has no port of its own at the ZKFC's own port.
+  if (settings.keys().some((key) => key.startsWith(ZKFC_PORT)))
+    for (const { nameserviceId, nameNodeId } of all) {
+      const key = suffixed(ZKFC_PORT, nameserviceId, nameNodeId);
+      if (!settings.has(key)) settings.set(key, getSuffixed(conf, ZKFC_PORT, nameserviceId, nameNodeId)!);
+    }
   return { settings, warnings };
 }
 

@@ -11,6 +11,7 @@ import { checkLimit, LIMITS } from '../../base/limits.js';
 import { originOf, SAME_LINE, type Files, type LineMap } from '../files.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import { textIn } from '../text-file.js';
+import { javaTrim } from '../properties.js';
 import { plainProperties } from './plain-xml.js';
 import { woodstoxError } from './woodstox.js';
 import { checkXmlLimits, positionOf } from './xml-limits.js';
@@ -93,8 +94,8 @@ function collectFile(text: string, source: Omit<Reading, 'lineOf'>, out: Propert
   if (plain !== undefined) {
     const lineAt = lineCounter(bare, lineMap);
     for (const { name, value, at } of plain)
-      if (name.trim() !== '')
-        out.push({ name: name.trim(), value: value || undefined, final: false, file, line: lineAt(at) });
+      if (javaTrim(name) !== '')
+        out.push({ name: javaTrim(name), value: value || undefined, final: false, file, line: lineAt(at) });
     return;
   }
   const onExpansion = (size: number): void => addSize(source.usage, size);
@@ -271,7 +272,7 @@ function propertyOf(node: Node, { file, lineOf }: Reading): Property | undefined
     const text = textOf(child);
     switch (elementName(child)) {
       case 'name':
-        if (text.length > 0) name = text.trim();
+        if (text.length > 0) name = javaTrim(text);
         break;
       // An empty element sets nothing, as in Hadoop.
       case 'value':
@@ -280,7 +281,7 @@ function propertyOf(node: Node, { file, lineOf }: Reading): Property | undefined
         value = text;
         break;
       case 'final':
-        final = text.trim() === 'true';
+        final = text === 'true';
         break;
       case 'source':
         resource = text.trim();

@@ -5,7 +5,7 @@ import type { HaState } from '../../base/events.js';
 import { Driver, type Carried } from '../../base/machine.js';
 import type { Host } from '../../host/host.js';
 import type { BlockManager } from '../blocks/block-manager.js';
-import type { NameNodeConfig } from '../config.js';
+import { checkpointPollMsOf, type NameNodeConfig } from '../config.js';
 import type { StandbyService } from '../ha/ha-context-shell.js';
 import type { Namespace } from '../namespace/namespace.js';
 import type { Checkpoints } from './checkpoints.js';
@@ -41,7 +41,7 @@ export class StandbyCheckpointerShell implements StandbyService {
     const { host, config } = parts;
     this.#driver = new Driver(
       new StandbyCheckpointer({
-        checkPeriodMs: Math.min(config.checkpointCheckPeriodMs, config.checkpointPeriodMs),
+        checkPeriodMs: checkpointPollMsOf(config),
         periodMs: config.checkpointPeriodMs,
         txns: config.checkpointTxns,
       }),

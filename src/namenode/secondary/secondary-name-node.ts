@@ -12,7 +12,7 @@ import { SEGMENT_HEADER_SIZE } from '../../wire/edits/segment/header.js';
 import { namenodeProtocol } from '../../wire/hadoop/protocols/namenode.js';
 import { createRpcClient } from '../../wire/hadoop/rpc/client.js';
 import type { RpcClient } from '../../wire/hadoop/rpc/client.js';
-import type { NameNodeConfig } from '../config.js';
+import { checkpointPollMsOf, type NameNodeConfig } from '../config.js';
 import { replay } from '../edit-log/replay.js';
 import { downloadEdits, downloadImage, uploadImage, type UploadResult } from '../image/image-transfer.js';
 import { loadImage } from '../image/load-image.js';
@@ -130,7 +130,7 @@ export class SecondaryNameNode {
 
 /** Resolves at once: a NameNode that is not there yet is asked again. Rejects LabError `LOCKED`. */
 export async function startSecondaryNameNode(host: Host, config: SecondaryConfig): Promise<RunningRole> {
-  const { checkpointCheckPeriodMs, checkpointPeriodMs, checkpointTxns } = config.nameNode;
+  const { checkpointPeriodMs, checkpointTxns } = config.nameNode;
   const secondary = new SecondaryNameNode(host, config);
   await secondary.open();
   const failed = (error: unknown): void => host.log.error(`Exception in doCheckpoint: ${messageOf(error)}`);
@@ -156,7 +156,7 @@ export async function startSecondaryNameNode(host: Host, config: SecondaryConfig
     }
   };
   const machine = new StandbyCheckpointer({
-    checkPeriodMs: Math.min(checkpointCheckPeriodMs, checkpointPeriodMs),
+    checkPeriodMs: checkpointPollMsOf(config.nameNode),
     periodMs: checkpointPeriodMs,
     txns: checkpointTxns,
     atOnce: true,

@@ -1,9 +1,11 @@
 /** Which settings matter to a failover, and their values in a form that can be compared. Pure. */
 import { isAddress, parseHostPort } from '../../base/host-port.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
-import { ID_KEYS, splitsOf } from '../../config/hadoop/names.js';
+import { ID_KEYS } from '../../config/hadoop/key-scopes.js';
+import { isNumberType, keyTypeOf } from '../../config/hadoop/key-types.js';
+import { splitsOf } from '../../config/hadoop/names.js';
 import { SHARED_EDITS, keySet, suffixed } from '../../config/hadoop/nameservice.js';
-import { parseDecimal, parseList, parseSize, parseTimeMs, timeKindOf } from '../../config/hadoop/values.js';
+import { parseList, parseNumber } from '../../config/hadoop/values.js';
 import type { AddressList } from '../cluster-state.js';
 import { parseAddressList } from './address-lists.js';
 
@@ -71,7 +73,7 @@ export function failoverSettingOf(key: string, nameservice: string): FailoverSet
 /** Undefined if the value cannot be compared. */
 export function valueIn(view: SettingsView, { name, nameNodeId, kind }: FailoverSetting): SettingValue | undefined {
   const { conf, nameservice } = view;
-  const own = ID_KEYS.includes(name) ? keySet(conf, name, nameservice, view.nameNodeId) : name;
+  const own = keySet(conf, name, nameservice, view.nameNodeId);
   const key = nameNodeId === undefined ? own : suffixed(name, nameservice, nameNodeId);
   const text = conf.get(key) ?? '';
   const isSet = view.keys.includes(key);
@@ -95,8 +97,8 @@ export function valueIn(view: SettingsView, { name, nameNodeId, kind }: Failover
 
 /** `60` equals `1m`, `TRUE` equals `true`, and the order of a list does not matter. */
 function plainOf(name: string, text: string): string {
-  const time = timeKindOf(name);
-  const number = time.takesUnit ? parseTimeMs(text, time) : (parseSize(text) ?? parseDecimal(text));
+  const type = keyTypeOf(name);
+  const number = parseNumber(text, isNumberType(type) ? type : 'decimal');
   const isWord = /^(true|false)$/i.test(text) || name.startsWith('hadoop.');
   return String(number ?? parseList(isWord ? text.toLowerCase() : text).sort());
 }

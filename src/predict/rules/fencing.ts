@@ -3,6 +3,7 @@ import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { shownFenceArgument, shownFenceCommand } from '../../base/shown/fencing.js';
 import { modelCommand } from '../../base/trivial-command.js';
+import { keySet } from '../../config/hadoop/nameservice.js';
 import type { SshFenceConfig } from '../../zkfc/config.js';
 import { parseFencingMethods, shellCommandsOf, type FencingMethod } from '../../zkfc/fencing/methods.js';
 import type { Rule, Said, Where } from '../finding.js';
@@ -33,7 +34,7 @@ interface Fencing {
   readonly guardsDirectory: boolean;
   /** A ZKFC reads these methods at its start. Without ZKFCs, haadmin -transitionToActive needs none. */
   readonly isAutomatic: boolean;
-  /** A ZKFC also runs them. It prefers its own suffixed key to the plain key, even to fence another NameNode. */
+  /** A ZKFC also runs them, to fence another NameNode. */
   readonly isRun: boolean;
 }
 
@@ -41,13 +42,17 @@ interface Fencing {
 function fencings(subject: Subject): readonly Fencing[] {
   const { conf, roles } = subject;
   const byKey = new Map(roles.zkfcs.map(({ config, keyOf }) => [keyOf(METHODS), config]));
+  const keysRun = new Set(
+    controllers(subject).flatMap(({ nameserviceId, nameNodeId, config }) =>
+      config.others.map((other) => keySet(conf, METHODS, nameserviceId, other.nameNodeId, nameNodeId)),
+    ),
+  );
   return [...byKey].map(([key, { local, ssh }]) => {
     const users = roles.zkfcs.filter(({ keyOf }) => keyOf(METHODS) === key).map(({ config }) => config.local);
     const guardsDirectory = users.some(({ nameserviceId }) => usesSharedDirectory(subject, nameserviceId));
     const automatic = users.filter(({ autoFailoverEnabled }) => autoFailoverEnabled);
     const isAutomatic = automatic.length > 0;
-    const hasPair = new Set(automatic.map(({ nameserviceId }) => nameserviceId)).size < automatic.length;
-    const isRun = key === METHODS ? hasPair : isAutomatic;
+    const isRun = keysRun.has(key);
     const common = { where: hadoopWhere(conf, key), ssh, guardsDirectory, isAutomatic, isRun };
     // Only haadmin -failover without ZKFCs accepts two commands: one for each side.
     const most = isAutomatic ? 1 : 2;
@@ -342,7 +347,7 @@ export const FENCING_RULES: readonly Rule[] = [
           title: `an unreachable host costs up to ${durationText(waitMs)} before any fencing method is tried`,
           detail:
             'The ZKFC first asks the old active to become standby. If its host is unreachable, each connection ' +
-            'attempt times out.',
+            'attempt times out. The retries apply only to timeouts: a refused connection is always retried once.',
           where: [hadoopWhere(conf, timeout), hadoopWhere(conf, retries)],
         },
       ];

@@ -1,21 +1,17 @@
 /** The rule about a key that no NameNode or ZKFC uses, because each finds another value under a longer suffix. */
+import { keysTried, NAMENODE_KEYS, NAMESERVICE_KEYS, ZKFC_KEYS } from '../../config/hadoop/key-scopes.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
-import { ID_KEYS } from '../../config/hadoop/names.js';
 import { nameNodeIds, ownNameserviceIds, SHARED_EDITS, suffixed } from '../../config/hadoop/nameservice.js';
 import type { Rule, Said } from '../finding.js';
-import { AUTOMATIC, hadoopWhere } from '../subject.js';
+import { hadoopWhere } from '../subject.js';
 
 /** The keys that DFSUtil.setGenericConf replaces in a NameNode or a ZKFC. */
-const REPLACED = ID_KEYS.filter((key) => /^(dfs\.namenode\.|ha\.zookeeper\.|dfs\.ha\.(auto|fencing|zkfc))/.test(key));
+const REPLACED = [...NAMESERVICE_KEYS, ...NAMENODE_KEYS, ...ZKFC_KEYS];
 
 /** For each NameNode of a nameservice, the keys that it tries, in order. */
 function lookups(conf: LoadedConfiguration, name: string, id: string): (readonly string[])[] {
   const ids = nameNodeIds(conf, id);
-  return (ids.length === 0 ? [''] : ids).map((nameNode) => [
-    ...(name === AUTOMATIC ? [] : [suffixed(name, id, nameNode)]),
-    suffixed(name, id),
-    name,
-  ]);
+  return (ids.length === 0 ? [''] : ids).map((nameNode) => keysTried(name, id, nameNode));
 }
 
 /** Reports `key` if it is set, and no NameNode that would fall back to it has its value. */

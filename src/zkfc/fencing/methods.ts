@@ -5,6 +5,7 @@
  */
 import { LabError } from '../../base/errors.js';
 import { shownFenceArgument, shownFencingMethod } from '../../base/shown/fencing.js';
+import { javaTrim } from '../../config/properties.js';
 
 export interface FencingMethod {
   readonly kind: 'shell' | 'sshfence' | 'powershell';
@@ -34,18 +35,10 @@ const CLASSES: ReadonlyMap<string, { readonly kind: FencingMethod['kind']; reado
 export function parseFencingMethods(spec: string): readonly FencingMethod[] {
   const methods: FencingMethod[] = [];
   for (const raw of spec.split('\n')) {
-    const line = trimmed(raw.replace(/#.*/, ''));
+    const line = javaTrim(raw.replace(/#.*/, ''));
     if (line !== '') methods.push(parseMethod(line));
   }
   return methods;
-}
-
-/** As Java's String.trim: a no-break space, as a page on the web has it, is none that goes. */
-function trimmed(line: string): string {
-  let [from, to] = [0, line.length];
-  while (from < to && line[from]! <= ' ') from++;
-  while (to > from && line[to - 1]! <= ' ') to--;
-  return line.slice(from, to);
 }
 
 function parseMethod(line: string): FencingMethod {

@@ -146,13 +146,11 @@ describe('what counts', () => {
     const conf = load(
       property('dfs.ha.log-roll.period', '7') +
         property('dfs.ha.tail-edits.period', '100ms') +
-        property('ha.zookeeper.session-timeout.ms', '5000') +
-        property('fs.trash.interval', '2'),
+        property('ha.zookeeper.session-timeout.ms', '5000'),
     );
     expect(conf.getTimeMs('dfs.ha.log-roll.period')).toBe(7000);
     expect(conf.getTimeMs('dfs.ha.tail-edits.period')).toBe(100);
     expect(conf.getTimeMs('ha.zookeeper.session-timeout.ms')).toBe(5000);
-    expect(conf.getTimeMs('fs.trash.interval')).toBe(120_000);
     expect(conf.getTimeMs('dfs.qjournal.write-txns.timeout.ms')).toBe(20_000);
   });
 
@@ -168,7 +166,7 @@ describe('what counts', () => {
     ['getTimeMs', 'ha.health-monitor.rpc-timeout.ms', '45s', undefined],
     ['getTimeMs', 'ipc.client.connect.timeout', '20s', undefined],
     ['getTimeMs', 'dfs.qjournal.write-txns.timeout.ms', '20s', undefined],
-    ['getTimeMs', 'fs.trash.interval', '1d', undefined],
+    ['getLong', 'fs.trash.interval', '1d', undefined],
   ] as const)('%s of %s: "%s" as Hadoop reads it, which ends where it cannot', (getter, key, text, value) => {
     const conf = load(property(key, text), property(key, text));
     if (value !== undefined) expect(conf[getter](key)).toBe(value);

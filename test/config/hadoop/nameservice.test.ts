@@ -28,11 +28,12 @@ test("addresses by nameservice and NameNode, with Hadoop's ports where none is g
 });
 
 test('the longest suffix wins', () => {
-  const conf = configurationOf({ k: 'all', 'k.c': 'service', 'k.c.nn1': 'node' });
+  const k = 'dfs.namenode.name.dir';
+  const conf = configurationOf({ [k]: 'all', [`${k}.c`]: 'service', [`${k}.c.nn1`]: 'node' });
   expect([
-    getSuffixed(conf, 'k', 'c', 'nn1'),
-    getSuffixed(conf, 'k', 'c', 'nn2'),
-    getSuffixed(conf, 'k', 'd', 'nn2'),
+    getSuffixed(conf, k, 'c', 'nn1'),
+    getSuffixed(conf, k, 'c', 'nn2'),
+    getSuffixed(conf, k, 'd', 'nn2'),
   ]).toEqual(['node', 'service', 'all']);
 });
 

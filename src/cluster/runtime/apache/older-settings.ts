@@ -1,8 +1,9 @@
 /** Adapts a JVM's settings to a release before Hadoop 3.3 or ZooKeeper 3.8, and reports what that changes. */
 import { LabError } from '../../../base/errors.js';
 import { RELEASE_GAPS } from '../../../config/hadoop/gen/release-gaps.js';
+import { keyTypeOf } from '../../../config/hadoop/key-types.js';
 import type { LoadedConfiguration } from '../../../config/hadoop/load.js';
-import { parseTimeMs, timeKindOf } from '../../../config/hadoop/values.js';
+import { parseNumber } from '../../../config/hadoop/values.js';
 import { OVERLAYS } from '../../../config/profile.js';
 import { ZOOKEEPER_GAPS } from '../../../config/zookeeper/release-gaps.js';
 import { lineOf } from '../../plan/releases.js';
@@ -22,9 +23,10 @@ const FORMER_NAMES: ReadonlyMap<string, string> = new Map([
 function adapted(version: string, key: string, value: string): readonly [key: string, value: string] {
   const gaps = ofLine(RELEASE_GAPS, version);
   const former = gaps?.keys.includes(key) ? FORMER_NAMES.get(key) : undefined;
-  const kind = timeKindOf(key);
-  const isInteger = kind.bareUnit === 's' && (former !== undefined || gaps?.units.includes(key) === true);
-  const ms = isInteger ? parseTimeMs(value, kind) : undefined;
+  const type = keyTypeOf(key);
+  const isInSeconds = type === 'seconds' || type === 'whole-seconds';
+  const isInteger = isInSeconds && (former !== undefined || gaps?.units.includes(key) === true);
+  const ms = isInteger ? parseNumber(value, 'seconds') : undefined;
   if (ms !== undefined && ms % 1000 !== 0)
     throw new LabError('BAD_CONFIG', `${key} is ${value}, but Hadoop ${version} accepts only whole seconds`, {
       remedy: 'Write a number of seconds, without a unit.',
