@@ -27,6 +27,7 @@ import { resolveParties, resolveRoles } from '../observe/targets.js';
 import type { Affected, Arena, OnOutput } from './arena.js';
 import { LiveWatch } from './live-watch.js';
 import { showsObserver } from './observer-state.js';
+import { followValidOriginals } from '../cluster/follow-originals.js';
 
 /** The ensemble may be electing. */
 const EXPIRE_LIMIT_MS = 10_000;
@@ -103,6 +104,7 @@ export function openLiveArena(
     clock: own.clock,
     async configuration() {
       const current = (await import('../cluster/lab.js')).withStoredSettings(lab);
+      await followValidOriginals(current);
       const options = { profile: current.plan.profile, inLab: true, env: lab.env, scripts: labScripts(lab.dir) };
       return (await import('../cluster/plan/hadoop-conf.js')).readHadoop(hadoopDirOf(current, firstHost), options);
     },

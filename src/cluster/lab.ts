@@ -51,6 +51,7 @@ import { labCommand } from './state/lab-command.js';
 import { replaceFile } from './state/state-file.js';
 import { provideMyIds } from './first-use.js';
 import { PRIVATE } from './plan/copy-mode.js';
+import { followOriginals, followValidOriginals } from './follow-originals.js';
 
 export interface LabOptions {
   /** Topology file, or a directory with one or with the configuration files. Absent: the book's. */
@@ -357,6 +358,7 @@ export function writeHostsFile({ dir, plan }: Lab): void {
 /** With what its files say by now, where that fits it: automatic failover often comes after the first start. */
 export async function reread(lab: Lab): Promise<Lab> {
   if (lab.plan.byHand) return lab;
+  await followValidOriginals(lab);
   const request = { topology: undefined, selected: selectionOf(lab.plan), projects: [], omitsWarnings: true };
   return reopen(lab, request, lab.plan.shape).then(
     (opened) => opened.lab,
@@ -372,6 +374,7 @@ export async function reviewScripts(lab: Lab, consent: Consent): Promise<void> {
   const { dir, plan } = lab;
   const stored = readScriptChoice(dir);
   try {
+    await followOriginals(lab);
     const overrides = { profile: plan.profile, selected: selectionOf(plan), omitsWarnings: true };
     const { choice } = plan.byHand ? {} : await draftWithConsent(plan.source, overrides, stored, consent);
     if (choice !== undefined && choice !== stored) saveScriptChoice(dir, choice);

@@ -11,14 +11,14 @@ import { LabError } from '../base/errors.js';
 import type { Profile } from '../config/profile.js';
 import { locateTopology, readTopology } from '../config/topology.js';
 import { originOf, writeClusterFiles, type ClusterSource } from './cluster-files.js';
-import { hasChanged, recordDigest } from './copy-digest.js';
+import { hasChanged, recordDigest, updateCopy } from './copy-digest.js';
 import { claimFilesDirectory } from './directory/lab-directory.js';
 import { isWithin } from './directory/ownership.js';
 import { checkStillThere, mayReplace } from './moved-source.js';
 import { citingOriginals, reworded } from './plan/copy-places.js';
 import { bookTopology } from './plan/default-topology.js';
 import { rolesOfPlan, type Lab } from './plan/plan.js';
-import type { Selected } from './plan/select-files.js';
+import { selectionOf, type Selected } from './plan/select-files.js';
 import { asText, changesFiles, hasSettings, type Shape, type StoredShape } from './plan/shape.js';
 import type { Origin } from './plan/user-places.js';
 import { readPidFile } from './process/pid-file.js';
@@ -109,6 +109,13 @@ export async function reopenShaped<T>(
   if (![wanted.profile, stored.declaredProfile ?? profile].includes(profile))
     warnings.push(`${pathOf(stored)}: ${keptProfile(profile, wanted.profile)}`);
   return withFiles(dir, wanted, request.selected, warnings, reopen);
+}
+
+/** Applies edits of the user's files to the lab's copy, without planning the lab again. Throws LabError. */
+export function refreshCopy({ dir, plan }: Lab): void {
+  if (plan.shape === undefined || plan.byHand) return;
+  const path = pathOf(plan.shape);
+  if (existsSync(path) && !isDefaultCluster(path)) updateCopy(sourceOf(plan.shape, selectionOf(plan)), drillDir(dir));
 }
 
 function pathOf({ topology = bookTopology() }: Pick<Request, 'topology'>): string {
@@ -202,7 +209,7 @@ async function withFiles<T>(
   try {
     clear();
     const topology = writeClusterFiles(source, into);
-    recordDigest(into);
+    recordDigest(source, into);
     return await open({ topology, name, shape, profile: 'production', warnings, origin: originOf(source) });
   } catch (error) {
     const cited = reworded(error, citingOriginals(into));

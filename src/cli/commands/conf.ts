@@ -8,9 +8,11 @@ import { labScripts } from '../../cluster/state/script-choice.js';
 import { selectedLab } from '../selected-lab.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { print, printJson } from '../../tools/shared/terminal.js';
+import { followOriginals } from '../../cluster/follow-originals.js';
 
 export async function conf(directory: string, options: PlaceOptions & { json?: boolean }): Promise<void> {
   const lab = selectedLab(options);
+  await followOriginals(lab);
   const described = await describeLab({ lab, scripts: labScripts(lab.dir) });
   const files = renderClient(lab, described, resolve(directory));
   const target = shellWord(resolve(directory));

@@ -13,8 +13,10 @@ import {
   CONF_KINDS,
   confCopyDir,
   confRecordFile,
+  drillDir,
   hostPath,
   isByHand,
+  stateDir,
   type ConfKind,
   type ConfPlace,
 } from '../../cluster/state/state-dir.js';
@@ -40,6 +42,8 @@ export function isCopyDir({ HALAB_DIR: dir }: Env, kind: ConfKind, path: string 
 
 /** Updates the host's copies. The user may have edited the originals since the shell began. */
 export async function refreshHostFiles(env: Env): Promise<void> {
+  if (env.HALAB_DIR && existsSync(drillDir(env.HALAB_DIR)) && existsSync(stateDir(env.HALAB_DIR).labFile))
+    await (await import('../../cluster/follow-originals.js')).followValidOriginals((await labOf(env)).lab);
   for (const place of CONF_KINDS.flatMap((kind) => placeOf(env, kind) ?? [])) {
     const { followedBy, refreshCopies } = await import('../../cluster/state/conf-copies.js');
     const followed = followedBy(place);
