@@ -114,7 +114,8 @@ export async function runRecorded(
       lossCauseOf,
       meta: metaOf(drill, arena.map, { mode: 'live', repeat, ...(seed !== undefined && { seed }) }),
       async onBegin(begun) {
-        if (runs !== undefined) recording = await openRecording(runs, begun, { lab: lab.dir, onTrouble: notice });
+        const where = { lab: lab.dir, labName: options.name };
+        if (runs !== undefined) recording = await openRecording(runs, begun, { ...where, onTrouble: notice });
       },
       record: (entry) => recording?.append(entry),
     });

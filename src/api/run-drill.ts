@@ -92,7 +92,7 @@ export async function runInSimulator(drill: Drill, seed: number, options: LiveOp
     });
     signal?.throwIfAborted();
     if (runs === undefined) return result;
-    const recording = await openRecording(runs, result, { onTrouble: notice });
+    const recording = await openRecording(runs, result, { labName: options.name, onTrouble: notice });
     for (const entry of entries) recording.append(entry);
     const recorded = { ...result, id: recording.id };
     await recording.finish(recorded);

@@ -11,7 +11,7 @@ import { LiveSource } from '../dashboard/sources/live.js';
 import { ReplaySource } from '../dashboard/sources/replay.js';
 import type { Command } from '../dashboard/state.js';
 import type { RunFile } from '../recorder/run-file.js';
-import { listRuns } from '../recorder/runs.js';
+import { listRuns, type ListedRun } from '../recorder/runs.js';
 import { verdictWord } from '../report/outcome.js';
 import { readRecorded } from '../report/recorded.js';
 import { embedding } from '../tools/shared/embedding.js';
@@ -30,8 +30,13 @@ const withoutProgram = (line: string): string => line.replace(/^\s*(halab\s+)?/,
 export const runningDrills = (runs: string): readonly RunFile[] =>
   listRuns(runs).flatMap((run) => (run.state === 'running' && existsSync(run.file.lab ?? '') ? [run.file] : []));
 
-/** Commands run in this process. `signal` interrupts them as Ctrl-C would. */
-export function dashServices(runs: string, dispatch: Dispatch, signal: AbortSignal): Services {
+/** Commands run in this process. `signal` interrupts them as Ctrl-C would. `isListed` selects the catalog's runs. */
+export function dashServices(
+  runs: string,
+  dispatch: Dispatch,
+  signal: AbortSignal,
+  isListed: (run: ListedRun) => boolean = () => true,
+): Services {
   const execute: Services['run'] = async (command, dir, onOutput) => {
     const [first, ...rest] = command;
     // Of `shell`, only the form `shell HOST -- hdfs ...` gets here.
@@ -80,7 +85,7 @@ export function dashServices(runs: string, dispatch: Dispatch, signal: AbortSign
     async catalog(): Promise<readonly CatalogItem[]> {
       const { findDrill, shippedDrills } = await import('../api/drills.js');
       const recorded = listRuns(runs).flatMap((run): CatalogItem[] =>
-        'file' in run
+        'file' in run && isListed(run)
           ? [
               {
                 kind: 'run',

@@ -36,6 +36,7 @@ export interface Recording {
 export interface RecordingOptions {
   /** Directory of the lab that is broken. */
   readonly lab?: string;
+  readonly labName?: string | undefined;
   readonly limits?: Partial<RecordingLimits>;
   readonly retention?: Retention;
   /** Called once, when the disk takes no more: the run continues, but its recording is incomplete. */
@@ -61,6 +62,7 @@ export async function openRecording(
     id,
     recordedAtMs,
     ...(options.lab === undefined ? {} : { lab: resolve(options.lab) }),
+    ...(options.labName === undefined ? {} : { labName: options.labName }),
     meta: metaOf(meta),
     writer: { pid: process.pid, ...(startTicks === undefined ? {} : { startTicks }) },
     progress: { steps: [], faults: [] },
@@ -109,7 +111,7 @@ export async function openRecording(
 
 /** Nothing but what a RunMeta has: a whole result, which is one too, is not to be kept twice. */
 function metaOf(meta: RunMeta): RunMeta {
-  const { drill, title, mode, seed, profile, source, startedAtMs, hosts, lesson, repeat, plan } = meta;
+  const { drill, title, mode, seed, profile, source, startedAtMs, hosts, lesson, repeat, plan, round } = meta;
   return {
     drill,
     title,
@@ -123,6 +125,7 @@ function metaOf(meta: RunMeta): RunMeta {
     lesson,
     repeat,
     ...(plan === undefined ? {} : { plan }),
+    ...(round === undefined ? {} : { round }),
   };
 }
 

@@ -37,6 +37,38 @@ export interface RunMeta extends ReplacedKeys {
   readonly repeat: string;
   /** What the drill will do, in its words: shown while it runs. */
   readonly plan?: readonly string[];
+  /** Present if the run is one of several rounds of `kill-active`. */
+  readonly round?: RoundPlace;
+}
+
+export interface RoundPlace {
+  /** The same for all rounds of one command. */
+  readonly series: string;
+  /** From 1. */
+  readonly number: number;
+  readonly of: number;
+  /** The NameNode that was active before this round. */
+  readonly from: string;
+  /** A report needs these even if their recordings have been removed. */
+  readonly earlier: readonly RoundRow[];
+}
+
+/** The result of one round, in brief. */
+export interface RoundRow {
+  readonly id: string;
+  readonly passed: boolean;
+  readonly failure?: string;
+  readonly from: string;
+  /** The NameNode that took over, or else `from`. */
+  readonly to: string;
+  readonly longestOutageMs: number;
+  readonly outageOpen: boolean;
+  /** No write failed or was retried, so the outage is only a pause. */
+  readonly uninterrupted: boolean;
+  /** By HDFS. */
+  readonly acknowledged: number;
+  /** Null if the writes were not read back. */
+  readonly lost: number | null;
 }
 
 /** What a recorder must know of how a run ended; the rest is its maker's. */
@@ -66,6 +98,8 @@ export interface RunFile {
   readonly recordedAtMs: number;
   /** Directory of the lab that was broken; undefined for a simulated one. */
   readonly lab?: string;
+  /** The `--name` with which a drill was run. */
+  readonly labName?: string;
   readonly meta: RunMeta;
   readonly writer: { readonly pid: number; readonly startTicks?: string };
   readonly progress: Progress;

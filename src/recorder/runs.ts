@@ -103,16 +103,20 @@ function timeOfId(id: string): number {
 }
 
 /**
- * The run meant: its id, the beginning of one, a drill's name (its newest run), or `latest`. Throws LabError
- * `UNKNOWN_TARGET`.
+ * The run meant: its id, the beginning of one, a drill's name (its newest run), or `latest`. The last two consider
+ * only the runs that pass `isOfLab`. Throws LabError `UNKNOWN_TARGET`.
  */
-export function findRun(runsDir: string, name: string): ListedRun {
+export function findRun(runsDir: string, name: string, isOfLab: (run: ListedRun) => boolean = () => true): ListedRun {
   const runs = listRuns(runsDir);
   const exact = runs.find(({ id }) => id === name);
   if (exact !== undefined) return exact;
-  if (name === 'latest' && runs.length > 0) return runs[0]!;
-  const byDrill = runs.find((run) => 'file' in run && run.file.meta.drill === name);
-  if (byDrill !== undefined) return byDrill;
+  const named = runs.filter((run) => name === 'latest' || ('file' in run && run.file.meta.drill === name));
+  const newest = named.find(isOfLab);
+  if (newest !== undefined) return newest;
+  if (named.length > 0)
+    throw new LabError('UNKNOWN_TARGET', `no run "${name}" of this lab`, {
+      remedy: 'Other or wiped labs have one. List them with `halab runs --all`, and specify its id.',
+    });
   const begun = name === '' ? [] : runs.filter(({ id }) => id.startsWith(name));
   if (begun.length === 1) return begun[0]!;
   if (begun.length > 1) {

@@ -24,17 +24,29 @@ import {
   verdictWord,
   writeCounts,
 } from './outcome.js';
+import {
+  countText,
+  detailHeading,
+  failureLines,
+  NUMBERED_COLUMNS,
+  numberedCells,
+  seriesFigures,
+  type Series,
+} from './rounds.js';
 
 export function htmlReport(
   result: RunResult,
   entries: readonly Entry[],
   notes: readonly string[] = [],
   state?: Recorded['state'],
+  series?: Series,
 ): string {
   const verdict = verdictWord(result, state);
   const failure = failureText(result);
-  return htmlPage(`${verdict}: ${result.title}`, [
-    head(result, verdict),
+  const overall = series?.verdict ?? verdict;
+  return htmlPage(`${overall}: ${result.title}`, [
+    head(result, overall),
+    ...(series === undefined ? [] : [rounds(series), `<h2>${detailHeading(result)}: ${verdict}</h2>`]),
     figures(result),
     result.error === undefined || state === 'running' ? '' : `<p class="error">${xmlText(result.error)}</p>`,
     failure === undefined ? '' : `<p class="error">${xmlText(failure)}</p>`,
@@ -112,6 +124,24 @@ function figures({ client, failovers, durationMs }: RunResult): string {
   else items.push(['failover', only === undefined ? 'none' : handoverText(only)]);
   items.push(['duration', durationText(durationMs)]);
   return figureList(items);
+}
+
+function rounds(series: Series): string {
+  const { figure, range } = seriesFigures(series);
+  const failed = series.rounds.filter(({ passed }) => !passed).length;
+  const classes = (result: string): readonly string[] => ['name', result === 'passed' ? 'held' : 'not-held'];
+  const rows = numberedCells(series).map((cells) =>
+    row(cells.map((text, index) => [text, classes(cells[1] ?? '')[index] ?? 'unbroken'])),
+  );
+  return [
+    figureList([
+      [countText(series), figure, range === undefined],
+      ...(range === undefined ? [] : [['range', range] as const]),
+      ['failed rounds', String(failed), failed > 0],
+    ]),
+    ...failureLines(series).map((line) => `<p class="error">${xmlText(line)}</p>`),
+    section('Rounds', NUMBERED_COLUMNS, rows),
+  ].join('\n');
 }
 
 export function figureList(items: readonly FigureItem[]): string {

@@ -11,6 +11,7 @@ import type { ReportedRun } from './recorded.js';
 import { phasesOf } from './words.js';
 import { ENDED_EARLY, INCONCLUSIVE, isWatch, lossCauseTexts, lostText, remarks, verdictWord } from './outcome.js';
 import type { ClientView } from './result.js';
+import { countText, seriesSentence, type Series } from './rounds.js';
 
 export interface Case {
   readonly name: string;
@@ -37,10 +38,11 @@ export interface Suite {
   readonly output: string;
 }
 
-export function junitXml(results: readonly ReportedRun[]): string {
-  return suitesXml(
-    results.map((result) => ({
-      name: `${result.drill} (${result.mode}${seedText(result)})`,
+export function junitXml(results: readonly ReportedRun[], allSeries: readonly Series[] = []): string {
+  return suitesXml([
+    ...allSeries.flatMap((series) => seriesSuite(series, results)),
+    ...results.map((result) => ({
+      name: `${result.drill} (${result.mode}${seedText(result)}${result.round ? `, round ${result.round.number}` : ''})`,
       classname: `halab.${result.drill}`,
       startedAtMs: result.startedAtMs,
       durationMs: result.durationMs,
@@ -48,7 +50,41 @@ export function junitXml(results: readonly ReportedRun[]): string {
       cases: casesOf(result),
       output: [...result.explanation, ...remarks(result), `repeat: ${result.repeat}`].join('\n'),
     })),
+  ]);
+}
+
+/** It has a case for each round that has no suite of its own, because its recording is gone or it did not run. */
+function seriesSuite(series: Series, results: readonly ReportedRun[]): readonly Suite[] {
+  const { rounds, planned, outageMs, verdict } = series;
+  const first = results.find(
+    ({ id, round }) => rounds.some((each) => each.id === id) || round?.earlier[0]?.id === rounds[0]?.id,
   );
+  if (first === undefined) return [];
+  const unrecorded = rounds.flatMap(({ id, passed, failure = 'failed' }, index): Case | [] =>
+    results.some((result) => result.id === id)
+      ? []
+      : {
+          name: `round ${index + 1}`,
+          atMs: 0,
+          ...(!passed && { fault: { element: 'failure', type: 'round', message: failure } }),
+        },
+  );
+  const fault = { element: 'error', type: 'incomplete', message: `${countText(series)} ran` } as const;
+  return [
+    {
+      name: `${first.drill} (all rounds)`,
+      classname: `halab.${first.drill}`,
+      startedAtMs: first.startedAtMs,
+      durationMs: 0,
+      properties: [
+        ['verdict', verdict],
+        ['rounds', String(rounds.length)],
+        ...Object.entries(outageMs ?? {}).map(([name, ms]) => [`outageMs.${name}`, ms.toFixed(0)] as const),
+      ],
+      cases: [{ name: 'every round runs', atMs: 0, ...(rounds.length < planned && { fault }) }, ...unrecorded],
+      output: seriesSentence(series),
+    },
+  ];
 }
 
 export function suitesXml(results: readonly Suite[]): string {

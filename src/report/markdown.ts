@@ -20,6 +20,7 @@ import {
   writeCounts,
 } from './outcome.js';
 import { waitTexts } from './phase-bars.js';
+import { detailHeading, failureLines, NUMBERED_COLUMNS, numberedCells, seriesSentence, type Series } from './rounds.js';
 
 const MARKS = {
   passed: '✅ passed',
@@ -29,11 +30,18 @@ const MARKS = {
   running: '⏳ running',
   unfinished: '⚠️ unfinished',
   watched: 'watched',
+  incomplete: '⚠️ incomplete',
 } as const;
 
-export function markdown(result: RunResult, notes: readonly string[] = [], state?: Recorded['state']): string {
+export function markdown(
+  result: RunResult,
+  notes: readonly string[] = [],
+  state?: Recorded['state'],
+  series?: Series,
+): string {
   return [
     `# ${inline(result.title)}`,
+    ...(series === undefined ? [] : rounds(series, result)),
     head(result, verdictWord(result, state)),
     result.error === undefined || state === 'running' ? '' : `> ${inline(result.error)}`,
     inline(failureText(result) ?? ''),
@@ -54,6 +62,17 @@ export function markdown(result: RunResult, notes: readonly string[] = [], state
     .filter((part) => part !== '')
     .join('\n\n')
     .concat('\n');
+}
+
+function rounds(series: Series, shown: RunResult): readonly string[] {
+  return [
+    `**${MARKS[series.verdict]}** · ${inline(seriesSentence(series))}`,
+    [row(NUMBERED_COLUMNS), `|${' --- |'.repeat(NUMBERED_COLUMNS.length)}`, ...numberedCells(series).map(row)].join(
+      '\n',
+    ),
+    ...failureLines(series).map(inline),
+    `## ${detailHeading(shown)}`,
+  ];
 }
 
 function head({ drill, mode, seed, profile, id, durationMs }: RunResult, verdict: keyof typeof MARKS): string {

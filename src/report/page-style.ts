@@ -40,7 +40,7 @@ p { margin: 0 0 10px; max-width: 74ch; }
 .passed { color: var(--good); background: var(--good-bg); }
 .failed { color: var(--bad); background: var(--bad-bg); }
 .broken, .badge.inconclusive,
-.badge.running, .badge.unfinished, .badge.watched { color: var(--warn); background: var(--warn-bg); }
+.badge.incomplete, .badge.running, .badge.unfinished, .badge.watched { color: var(--warn); background: var(--warn-bg); }
 .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(150px, 1fr)); margin: 22px 0 8px; padding: 0;
   border: 1px solid var(--line); border-radius: 10px; overflow: hidden; }
 .figures div { padding: 12px 18px 14px; box-shadow: -1px -1px 0 0 var(--line); overflow-wrap: anywhere; }
@@ -112,6 +112,7 @@ td { border-bottom: 1px solid var(--faint); padding: 6px 14px 6px 0; vertical-al
 th:last-child, td:last-child { padding-right: 0; }
 .number, .held, .not-held { width: 1%; }
 .number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
+td.unbroken { white-space: nowrap; }
 td.name { white-space: nowrap; font-weight: 600; }
 td.held { color: var(--good); font-weight: 650; white-space: nowrap; }
 td.not-held { color: var(--bad); font-weight: 650; white-space: nowrap; }

@@ -23,6 +23,8 @@ import {
   zooKeeperText,
 } from './outcome.js';
 import { replacedLines } from '../base/replaced-keys.js';
+import { table } from '../base/table.js';
+import { detailHeading, failureLines, NUMBERED_COLUMNS, numberedCells, seriesSentence, type Series } from './rounds.js';
 
 export interface ReportOptions {
   readonly style?: TextStyle;
@@ -33,6 +35,8 @@ export interface ReportOptions {
   readonly state?: Recorded['state'];
   /** The `halab show` command for this run, if it was recorded. */
   readonly show?: string | undefined;
+  /** All rounds, if the run is one of several. */
+  readonly series?: Series | undefined;
 }
 
 const TONES: Readonly<Record<string, Tone>> = { passed: 'good', failed: 'bad' };
@@ -48,6 +52,7 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   const { style = PLAIN_STYLE, verbose = false, brief = false, state } = options;
   const { client, failovers, explanation } = result;
   const page = new TextPage(style);
+  if (options.series !== undefined) addSeries(page, options.series, result);
   const outage = client && outageHeadline(client);
   addHeadline(page, verdictWord(result, state), outage, result.title);
   if (result.error !== undefined && state !== 'running') page.paragraph('', result.error);
@@ -78,6 +83,18 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
       options.show ? `${options.show} --drill FILE` : 'listed as a drill by --json, in "replay"',
     );
   return page.toString();
+}
+
+export const roundsTable = (columns: readonly string[], rows: readonly (readonly string[])[]): string =>
+  table([columns.map((name) => name.toUpperCase()), ...rows.map((row) => row.map((cell) => cell.replace('→', '->')))]);
+
+function addSeries(page: TextPage, series: Series, shown: RunResult): void {
+  addHeadline(page, series.verdict, undefined, seriesSentence(series));
+  page.gap();
+  page.line(roundsTable(NUMBERED_COLUMNS, numberedCells(series)));
+  for (const line of failureLines(series)) page.paragraph('', [line, 'bad']);
+  page.gap();
+  page.line([detailHeading(shown), 'strong']);
 }
 
 function addCommand(page: TextPage, { command, verdict }: RunResult, verbose: boolean): void {

@@ -33,6 +33,7 @@ import { dashServices, runningDrills } from '../dash-services.js';
 import type { Dispatch } from '../../commands/command.js';
 import { untilInterrupted } from '../interrupt.js';
 import { selectedLab } from '../selected-lab.js';
+import { chooseRun, labRuns, type LabRuns } from '../lab-runs.js';
 
 export interface WatchOptions {
   readonly dispatch: Dispatch;
@@ -95,11 +96,12 @@ export function speedOf(options: ReplayOptions): number {
 
 async function replay(run: string, options: PlaceOptions & WatchOptions & ReplayOptions): Promise<void> {
   const speed = speedOf(options);
-  const recorded = await readRecorded(runsDir(placeOf(options)), run);
+  const runs = labRuns(options);
+  const recorded = await readRecorded(runs.dir, chooseRun(runs, run, notice));
   for (const note of recorded.notes) notice(`note: ${note}`);
   const source = new ReplaySource(recorded, speed);
   if (options.svg === undefined && !wantsLines(options))
-    return untilInterrupted((signal) => show(source, options, signal));
+    return untilInterrupted((signal) => show(source, options, signal, runs));
   source.play('end');
   const scene = source.scene();
   if (options.svg !== undefined) return writeFile(options.svg, pictureOf(scene, `replay of ${recorded.result.id}`));
@@ -129,7 +131,7 @@ export async function watch(lab: Lab, options: WatchOptions): Promise<void> {
       );
     }
     if (options.isFirstVisit) source.toggleWriter();
-    await untilInterrupted((signal) => show(source, options, signal));
+    await untilInterrupted((signal) => show(source, options, signal, labRuns({ dir: lab.dir })));
   } finally {
     await source.stop();
     const paths = source.leftBehind.join(' ');
@@ -145,9 +147,10 @@ export async function show(
   source: Source,
   { dispatch, isFirstVisit }: WatchOptions,
   signal: AbortSignal,
+  runs: LabRuns = labRuns({}),
 ): Promise<void> {
   const closed = new AbortController();
-  const services = dashServices(defaultRunsDir(), dispatch, closed.signal);
+  const services = dashServices(defaultRunsDir(), dispatch, closed.signal, runs.includes);
   await runScreen(source, services, { openPainter, hint: isFirstVisit ? FIRST_HINT : undefined, signal }).finally(() =>
     closed.abort(),
   );

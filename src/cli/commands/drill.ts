@@ -296,6 +296,7 @@ async function one({ name, drill }: Chosen, seed: number, options: RunOptions): 
   const result = await runInSimulator(drill, seed, {
     repeat: repeatLine(name, { ...options, seed }),
     runs: options.record === true ? runsDir(placeOf(options, commandEnv())) : undefined,
+    name: options.name,
     notice,
   });
   if (options.json === true) printJson(result);
@@ -340,7 +341,7 @@ async function many(simulated: readonly Simulated[], runs: number, options: RunO
     // Worker threads return only results, so recorded runs use this thread.
     for (const { drill, topology } of simulated)
       for (const job of jobs.filter((each) => each.topology === topology)) {
-        const how = { repeat: job.repeat, runs: runsDir(placeOf(options, commandEnv())), notice };
+        const how = { repeat: job.repeat, runs: runsDir(placeOf(options, commandEnv())), name: options.name, notice };
         onResult(await runInSimulator(drill, job.seed, how), job);
       }
   } else await runSeeds(jobs, threads, onResult);

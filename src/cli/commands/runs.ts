@@ -1,26 +1,40 @@
-/** `halab runs [--json] [--remove RUN...]`: what is recorded. */
+/** `halab runs [--all] [--json] [--remove RUN...]`: what is recorded. */
 import { durationText } from '../../base/duration.js';
-import { placeOf, runsDir } from '../../cluster/state/state-dir.js';
 import { listRuns, removeRun, type ListedRun } from '../../recorder/runs.js';
 import { isWatch, outageText, verdictWord } from '../../report/outcome.js';
-import { commandEnv } from '../../tools/shared/embedding.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print, printJson, table } from '../../tools/shared/terminal.js';
+import { plural } from '../../report/words.js';
+import { labRuns } from '../lab-runs.js';
 
-export async function runs(options: PlaceOptions & { json?: boolean; remove?: readonly string[] }): Promise<void> {
-  const dir = runsDir(placeOf(options, commandEnv()));
-  for (const name of options.remove ?? []) notice(`removed ${await removeRun(dir, name)}`);
+interface RunsOptions extends PlaceOptions {
+  readonly all?: boolean;
+  readonly json?: boolean;
+  readonly remove?: readonly string[];
+}
+
+export async function runs(options: RunsOptions): Promise<void> {
+  const ofLab = labRuns(options);
+  const { dir } = ofLab;
+  const all = options.all === true;
+  for (const name of options.remove ?? []) notice(`removed ${await removeRun(dir, all ? name : ofLab.find(name).id)}`);
   if (options.remove !== undefined) return;
-  const found = listRuns(dir);
+  const stored = listRuns(dir);
+  const found = all ? stored : stored.filter(ofLab.includes);
+  const hidden = stored.length - found.length;
+  if (hidden > 0) notice(`note: --all also lists ${plural(hidden, 'run')} of other or wiped labs`);
   if (options.json === true) {
     printJson(found.map(listed));
     return;
   }
   if (found.length === 0) {
-    notice(`nothing is recorded in ${dir} yet; run a drill or \`halab kill-active\` to make a recording`);
+    const where = hidden > 0 ? 'for this lab' : `in ${dir}`;
+    notice(`nothing is recorded ${where} yet; run a drill or \`halab kill-active\` to make a recording`);
     return;
   }
-  print(table([['RUN', 'DRILL', 'MODE', 'VERDICT', 'OUTAGE', 'TOOK', 'WHEN'], ...found.map(row)]));
+  const labCell = (run: ListedRun): readonly string[] => (all ? [('file' in run && ofLab.labOf(run.file)) || '-'] : []);
+  const head = ['RUN', 'DRILL', 'MODE', 'VERDICT', 'OUTAGE', 'TOOK', 'WHEN', ...(all ? ['LAB'] : [])];
+  print(table([head, ...found.map((run) => [...row(run), ...labCell(run)])]));
   for (const run of found) {
     if (run.state === 'damaged') notice(run.damage);
     if (run.state === 'newer') notice(run.refusal.toString());
@@ -58,7 +72,7 @@ function row(run: ListedRun): readonly string[] {
   const { meta, result, recordedAtMs } = run.file;
   return [
     run.id,
-    meta.drill,
+    meta.round === undefined ? meta.drill : `${meta.drill} ${meta.round.number}/${meta.round.of}`,
     meta.seed === undefined ? meta.mode : `${meta.mode} ${meta.seed}`,
     result === undefined ? run.state : verdictWord({ ...meta, ...result }),
     result?.client === undefined ? '-' : outageText(result.client),

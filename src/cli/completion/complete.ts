@@ -7,7 +7,7 @@ import { PLAY_NAMES } from '../../campaign/recipes/plays.js';
 import { openLab } from '../../cluster/lab.js';
 import { knownLabs, selectLab } from '../../cluster/registry.js';
 import { cacheDirectory } from '../../cluster/runtime/apache/release.js';
-import { runsDir, stateHome, type LabPlace } from '../../cluster/state/state-dir.js';
+import { stateHome, type LabPlace } from '../../cluster/state/state-dir.js';
 import { namesIn } from '../../cluster/state/storage-files.js';
 import { complete, type Completion } from '../../commands/completion/complete.js';
 import { candidatesOf, type Candidate, type Values } from '../../commands/completion/values.js';
@@ -18,6 +18,7 @@ import { HELP as DFS_HELP } from '../../tools/hadoop/fs-shell/help-texts.js';
 import { CLIENT_COMMANDS } from '../../base/client-commands.js';
 import { program } from '../program.js';
 import { simOptions } from '../sim/options.js';
+import { labRuns } from '../lab-runs.js';
 
 /** Selects the lab, like `--dir` and `--name`. Those options take precedence when they are on the line. */
 interface Selection {
@@ -59,7 +60,8 @@ const cachedVersions = (product: string, { env = process.env }: Selection): read
 const placeIn = (context: Selection): LabPlace => selectLab(context, context.env ?? process.env).place;
 
 function runs(context: Selection): readonly Candidate[] {
-  const found = listRuns(runsDir(placeIn(context), context.env));
+  const { dir, includes } = labRuns(context, context.env);
+  const found = listRuns(dir).filter(includes);
   if (found.length === 0) return [];
   const readable = found.filter((run) => 'file' in run);
   return [

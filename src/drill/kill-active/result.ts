@@ -4,6 +4,7 @@ import type { StubGaps } from '../../base/not-tested.js';
 import type { RehearsalGaps } from '../../report/not-rehearsed.js';
 import type { RunResult, TestedCommand } from '../../report/result.js';
 import type { ReplacedKeys } from '../../base/replaced-keys.js';
+import type { Spread } from '../../report/rounds.js';
 
 export type KillTarget = 'active' | 'zkfc' | 'zk-leader' | 'jn' | 'host';
 
@@ -40,12 +41,6 @@ export interface RoundResult extends StubGaps {
   readonly outside?: RunResult['outside'];
   /** Present if the evidence of a known bug fits writes in `missing`. */
   readonly lossCause?: RunResult['lossCause'];
-}
-
-export interface Spread {
-  readonly median: number;
-  readonly least: number;
-  readonly most: number;
 }
 
 export interface RoundsSummary extends StubGaps, ReplacedKeys {

@@ -6,7 +6,7 @@ import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
 import { withoutHa } from '../../config/hadoop/without-ha.js';
 import type { Recording } from '../../recorder/recording.js';
-import type { RunMeta } from '../../recorder/run-file.js';
+import type { RoundPlace, RunMeta } from '../../recorder/run-file.js';
 import type { ClientView, RunResult } from '../../report/result.js';
 import type { Drill } from '../file/drill.js';
 import { runDrill, type RunDrillOptions } from '../runner/run.js';
@@ -21,6 +21,7 @@ import type { RoundResult } from './result.js';
 import { RoundSupervisor, type KillSupervisor, type SupervisorOptions } from './supervisor.js';
 import { replacedKeys } from '../../base/replaced-keys.js';
 import { timerAllowanceMs } from '../../config/timer-allowance.js';
+import { rowOf } from '../../report/rounds.js';
 
 export interface RoundsOptions
   extends PlanOptions,
@@ -70,6 +71,7 @@ export async function runKillRounds(arena: Arena, request: RoundsRequest): Promi
   const { signal, rounds: count } = options;
   const { random } = arena.client('client-check');
   const rounds: Round[] = [];
+  const series = `${arena.map.name}-${arena.clock.wallMs().toString(36)}`;
   let error: LabError | undefined;
   const throwIfAborted = (): void => {
     if (signal?.aborted !== true) return;
@@ -88,7 +90,9 @@ export async function runKillRounds(arena: Arena, request: RoundsRequest): Promi
         await plan();
         await untilAborted(pause(arena, random.unit() * MAX_PAUSE_MS), signal);
       }
-      const round = await runRound(arena, plan, labelled);
+      const earlier = rounds.map(({ run, result }) => rowOf(run, result.from));
+      const place = count === 1 ? undefined : { series, number: rounds.length + 1, of: count, earlier };
+      const round = await runRound(arena, plan, labelled, place);
       if (round.run.interrupted !== true) rounds.push(round);
       error = round.error;
     } catch (cause) {
@@ -114,7 +118,12 @@ async function prepare(arena: Arena, plan: RoundPlan, options: RoundsOptions): P
   return [commandDrill(ordinary, run, () => supervisor.undo()), supervisor];
 }
 
-async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, options: RoundsOptions): Promise<Round> {
+async function runRound(
+  arena: Arena,
+  makePlan: () => Promise<RoundPlan>,
+  options: RoundsOptions,
+  place: Omit<RoundPlace, 'from'> | undefined,
+): Promise<Round> {
   const { source, repeat, user, say, lossCauseOf } = options;
   const plan = await makePlan();
   const [drill, supervisor] = await prepare(arena, plan, options);
@@ -132,6 +141,7 @@ async function runRound(arena: Arena, makePlan: () => Promise<RoundPlan>, option
       ...metaOf(drill, arena.map, { mode: arena.kind, repeat }),
       source,
       ...replacedKeys(options.replacedByProfile),
+      ...(place && { round: { ...place, from: plan.active } }),
     },
     async onBegin(meta) {
       // The first write can itself make the active abort.

@@ -1,17 +1,16 @@
 /** The result of `halab kill-active` as text and as JSON. */
-import { durationText } from '../../base/duration.js';
 import { notTestedLines, stubGaps, type NotTested } from '../../base/not-tested.js';
-import { table } from '../../base/table.js';
 import { effectText } from '../../report/command.js';
-import { isUninterrupted, lostCount, notCheckedItems, outageText, STILL_OPEN } from '../../report/outcome.js';
+import { notCheckedItems } from '../../report/outcome.js';
 import { outsideLines } from '../../report/outside.js';
 import { addPhaseBars } from '../../report/phase-bars.js';
 import { TextPage, type TextStyle } from '../../report/text-page.js';
-import { addHeadline, plainReport } from '../../report/text.js';
-import { handoverText, plural } from '../../report/words.js';
-import type { RoundsSummary, Spread } from './result.js';
+import { addHeadline, plainReport, roundsTable } from '../../report/text.js';
+import { plural } from '../../report/words.js';
+import type { RoundsSummary } from './result.js';
 import type { Round, Rounds } from './rounds.js';
 import { replacedKeys, replacedLines } from '../../base/replaced-keys.js';
+import { ROUND_COLUMNS, roundCells, rowOf, seriesFigures, seriesOf, spreadOf } from '../../report/rounds.js';
 
 export function roundsText(outcome: Rounds, style: TextStyle, verbose: boolean): string {
   const page = new TextPage(style);
@@ -29,33 +28,21 @@ function resultsText({ passed, rounds }: Rounds, style: TextStyle, verbose: bool
   const report = ({ run }: Round): string => plainReport(run, [], { style, verbose, brief: true });
   const isCutShort = !passed && rounds.every(({ result }) => result.passed);
   const middle = rounds.toSorted((a, b) => a.result.outageMs - b.result.outageMs)[rounds.length >> 1];
-  const outages = spread(rounds.map(({ result }) => result.outageMs));
-  if (middle === undefined || outages === null || (rounds.length === 1 && !isCutShort))
-    return rounds.map(report).join('');
+  if (middle === undefined || (rounds.length === 1 && !isCutShort)) return rounds.map(report).join('');
   const page = new TextPage(style);
+  const rows = rounds.map(({ run, result }) => ({
+    ...rowOf(run, result.from),
+    to: result.failedOver ? result.to : result.from,
+  }));
+  const { figure, range } = seriesFigures(seriesOf(rows, rows.length));
   const count = `${plural(rounds.length, 'round')}${middle.result.manual ? ' with manual failover' : ''}`;
-  if (rounds.some(({ result }) => result.outageOpen)) addHeadline(page, 'failed', `Outage ${STILL_OPEN}`, count);
+  if (range === undefined) addHeadline(page, 'failed', figure, count);
   else {
-    const { median, least, most } = outages;
-    const verdict = isCutShort ? 'incomplete' : passed ? 'passed' : 'failed';
-    const isCalm = rounds.every(({ run }) => isUninterrupted(run.client));
-    addHeadline(
-      page,
-      verdict,
-      `${isCalm ? 'No write failed, median pause' : 'Median outage'} ${durationText(median)}`,
-      `${count}, ${durationText(least)} to ${durationText(most)}`,
-    );
+    addHeadline(page, isCutShort ? 'incomplete' : passed ? 'passed' : 'failed', figure, `${count}, ${range}`);
     for (const failover of middle.run.failovers) addPhaseBars(page, failover, 'Median round: failover');
   }
   page.gap();
-  const rows = rounds.map(({ result, run }) => [
-    result.failedOver ? handoverText(result).replace('→', '->') : result.from,
-    outageText(run.client),
-    String(result.hdfsAcknowledged),
-    String(lostCount(run.client) ?? 'unknown'),
-    run.id,
-  ]);
-  page.line(table([['ACTIVE', 'OUTAGE', 'WRITES', 'LOST', 'RUN'], ...rows]));
+  page.line(roundsTable(ROUND_COLUMNS, rows.map(roundCells)));
   for (const [index, { run }] of rounds.entries())
     if (run.command !== undefined) page.paragraph(`Round ${index + 1}: `, `the command ${effectText(run.command)}`);
   const replaced = replacedLines(middle.run.profile, middle.run.replacedByProfile);
@@ -74,18 +61,12 @@ export function roundsJson({ rounds, error }: Rounds): RoundsSummary {
   return {
     passed,
     failed: results.length - passed,
-    outageMs: spread(results.flatMap((each) => (each.outageOpen ? [] : each.outageMs))),
-    zooKeeperOutageMs: spread(results.flatMap((each) => (each.zooKeeperOutageOpen ? [] : each.zooKeeperOutageMs))),
+    outageMs: spreadOf(results.flatMap((each) => (each.outageOpen ? [] : each.outageMs))),
+    zooKeeperOutageMs: spreadOf(results.flatMap((each) => (each.zooKeeperOutageOpen ? [] : each.zooKeeperOutageMs))),
     rounds: results,
     error: error?.message,
     ...stubGaps(notTestedOf(rounds)),
     ...replacedKeys(rounds[0]?.run.replacedByProfile),
     ...(warningsOf(rounds).length > 0 && { warnings: warningsOf(rounds) }),
   };
-}
-
-function spread(values: readonly number[]): Spread | null {
-  const sorted = values.toSorted((a, b) => a - b);
-  const median = sorted[sorted.length >> 1];
-  return median === undefined ? null : { median, least: sorted[0] ?? median, most: sorted.at(-1) ?? median };
 }

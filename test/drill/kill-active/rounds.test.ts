@@ -120,6 +120,9 @@ describe('a round that passes', () => {
         outageMs: { least: Math.min(...outages), most: Math.max(...outages) },
       });
       expect(seen.text).toMatch(/^PASSED {2}Median outage .*2 rounds.*\nnn1 -> nn2 .*\nnn2 -> nn1 /s);
+      const [first, second] = seen.rounds.map(({ run }) => run.round);
+      expect(first).toMatchObject({ number: 1, of: 2, from: 'nn1', earlier: [] });
+      expect(second).toMatchObject({ series: first?.series, number: 2, earlier: [{ longestOutageMs: outages[0] }] });
       expect(cluster.states).toEqual({ nn1: 'ACTIVE', nn2: 'STANDBY' });
     }));
 });
