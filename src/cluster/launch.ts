@@ -16,7 +16,7 @@ import { readPidFile } from './process/pid-file.js';
 import { markLog } from './process/ready.js';
 import { removeRolePids, writeRolePids } from './process/role-pid-files.js';
 import { ownSettingsFile, pidFile } from './state/state-dir.js';
-import type { LaunchOptions, Prepared, PrepareOptions, RoleProcess } from './runtime/runtime.js';
+import type { LaunchOptions, Prepared, PrepareOptions, Progress, RoleProcess } from './runtime/runtime.js';
 import { byRuntime, runtimeOf } from './runtime/select.js';
 import { startArguments } from './upgrade/progress.js';
 import { prepareHostFiles } from './host-conf/before-start.js';
@@ -26,6 +26,11 @@ import { moveTaggedVolumes } from './migrations/tagged-volumes.js';
 export async function prepareHosts(lab: Lab, roles: readonly PlannedRole[], described?: Described): Promise<void> {
   if (lab.plan.byHand) await (await import('./by-hand-lab.js')).recordStart(lab, roles);
   else await prepareHostFiles(lab, roles, described);
+}
+
+/** Called once by a command that starts these roles, before it stops any. Rejects LabError `UNSUPPORTED`. */
+export async function checkRuntimes(lab: Lab, roles: readonly PlannedRole[], progress: Progress): Promise<void> {
+  for (const [runtime, its] of byRuntime(roles)) await runtime.check?.(lab, its, progress);
 }
 
 /** For roles that do not run. Rejects LabError of the runtime or the configuration. */

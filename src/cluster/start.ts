@@ -10,7 +10,7 @@ import { releasePorts } from './faults/kept-ports.js';
 import { writeMyId } from './first-use.js';
 import { withStoredReleases, type Lab } from './lab.js';
 import { underLabLock } from './process/lab-lock.js';
-import { launch, prepareRoles, warnOfOwnKeys } from './launch.js';
+import { checkRuntimes, launch, prepareRoles, warnOfOwnKeys } from './launch.js';
 import { readPidFile } from './process/pid-file.js';
 import { removeRolePids } from './process/role-pid-files.js';
 import { rolesOfPlan, type PlannedRole } from './plan/plan.js';
@@ -30,6 +30,8 @@ export interface StartOptions {
   readonly notice?: (text: string) => void;
   /** Stops them first. It runs under the lab's lock, so that no other command starts one in between. */
   readonly stop?: (() => Promise<unknown>) | undefined;
+  /** The roles that `stop` moves to another release, as they are afterwards. */
+  readonly moved?: readonly PlannedRole[];
 }
 
 interface Started {
@@ -48,6 +50,11 @@ export async function startRoles(
   roles: readonly PlannedRole[],
   options: StartOptions = {},
 ): Promise<readonly Started[]> {
+  const current = [...(options.moved ?? []), ...rolesOfPlan(withStoredReleases(lab).plan)];
+  const toLaunch = roles
+    .filter(({ id }) => options.stop !== undefined || readPidFile(pidFile(lab.dir, id)).kind !== 'alive')
+    .map((role) => current.find(({ id }) => id === role.id) ?? role);
+  await checkRuntimes(lab, toLaunch, options);
   const prober = createProber(lab);
   const sinceMs = Date.now();
   let { stop } = options;

@@ -15,7 +15,7 @@ import { citingOriginals, reworded } from './plan/copy-places.js';
 import type { Described } from './plan/draft.js';
 import { rolesToRun } from './plan/plan.js';
 import { takeLabLock } from './process/lab-lock.js';
-import { prepareRoles } from './launch.js';
+import { checkRuntimes, prepareRoles } from './launch.js';
 import type { LabStatus } from './status.js';
 import { Launcher, type UpOptions } from './up-launcher.js';
 import { startInOrder } from './up-order.js';
@@ -48,6 +48,7 @@ async function start(launcher: Launcher, described: Described): Promise<LabStatu
   const all = rolesToRun(lab.plan);
   await launcher.resume(all);
   const missing = all.filter((role) => !launcher.isRunning(role));
+  await checkRuntimes(lab, missing, { notice: options.onProgress });
   const prepared = await prepareRoles(lab, missing, { notice: options.onProgress, signal, described, mayRecord: true });
   for (const { warning } of prepared) if (warning !== undefined) options.notice?.(`warning: ${warning}`);
   for (const text of prepared.flatMap(({ notices = [] }) => notices)) options.notice?.(text);

@@ -13,8 +13,8 @@ import { cacheDirectory, makeArchive } from './jvm.js';
 const here = fileURLToPath(new URL('.', import.meta.url));
 
 /** What labs run in the gate, and in the other tests. */
-const GATE_RELEASES = { hadoop: ['3.3.6', '3.4.3'], zookeeper: ['3.8.4', '3.9.7'], kerby: ['2.1.2'] };
-const OTHER_RELEASES = { hadoop: ['2.10.2', '3.1.4', '3.2.4', '3.5.0'], zookeeper: ['3.5.10', '3.6.4', '3.7.2'] };
+const GATE_RELEASES = { hadoop: ['3.3.6', '3.4.3', '3.5.0'], zookeeper: ['3.8.4', '3.9.7'], kerby: ['2.1.2'] };
+const OTHER_RELEASES = { hadoop: ['2.10.2', '3.1.4', '3.2.4'], zookeeper: ['3.5.10', '3.6.4', '3.7.2'] };
 
 /** Debian's package for each program that these tests run, and where it may lie besides the PATH. */
 const PROGRAMS: readonly { readonly name: string; readonly from: string; readonly also?: readonly string[] }[] = [

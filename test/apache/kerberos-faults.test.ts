@@ -134,7 +134,8 @@ describe('while the KDC is down, and before any ticket has expired', () => {
     const lab = new TestLab();
     const logOf = (id) => () => readFileSync(logFile(lab.dir, id), 'utf8');
     try {
-      await lab.well('up', '--kerberos', '--datanodes', '1', ...settings.flatMap((setting) => ['--set', setting]));
+      const options = settings.flatMap((setting) => ['--set', setting]);
+      await lab.well('up', '--kerberos', '--hadoop', '3.3.6', '--datanodes', '1', ...options);
       await lab.well('hdfs', 'dfs', '-mkdir', '/before');
       await lab.well('kill', 'kdc');
       await body(lab, logOf);

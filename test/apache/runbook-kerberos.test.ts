@@ -9,7 +9,7 @@ import { apacheTools } from './apache-tools.js';
 test('rebuild-standby needs a ticket, and completes with one', { timeout: LIMIT_MS }, async () => {
   const lab = new ScriptLab();
   onTestFinished(() => lab.end());
-  await lab.up({ 'hadoop.security.authentication': 'kerberos' }, '--kerberos');
+  await lab.up({ 'hadoop.security.authentication': 'kerberos' }, '--kerberos', '--hadoop', '3.3.6');
   const conf = join(lab.home, 'client');
   expect(await lab.halab('conf', conf)).toMatchObject({ code: 0 });
   const { used } = await apacheTools({ directory: lab.programs, conf, resident: false });

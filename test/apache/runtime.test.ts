@@ -1,10 +1,9 @@
 /** A lab on Apache's own daemons, as a user runs it: with the machine's own Java. */
 import { readFileSync } from 'node:fs';
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { logFile } from '../../src/cluster/state/state-dir.js';
 import { rolesOf } from '../../src/observe/cluster-state.js';
 import { stuckFailover } from '../cluster/host-conf/stuck-failover.js';
-import { USERS_JAVA } from '../setup/jdk.js';
 import { TestLab } from './lab.js';
 import { refusesOutsiders } from './outsiders.js';
 
@@ -12,8 +11,6 @@ const lab = new TestLab();
 afterAll(() => lab.end());
 
 test('it starts, stores a file, fails over, and stops without a process left', async () => {
-  for (const [name, value] of Object.entries(USERS_JAVA)) vi.stubEnv(name, value);
-  onTestFinished(() => vi.unstubAllEnvs());
   expect(await lab.well('up', '--hadoop', '3.4.3', '--zookeeper', '3.9.7')).toMatch(
     /nn1 is active.*Apache +Hadoop 3.4.3, ZooKeeper 3.9.7/s,
   );

@@ -61,6 +61,20 @@ test('one loopback address is no problem, and doctor says where to find the port
   });
 });
 
+test('doctor lists the Java of each release, and warns of releases that have none', () => {
+  const [newer, older] = ['25', '17'].map((version) => ({ version, path: `/${version}/java`, hasCompiler: true }));
+  const found = (installed) =>
+    diagnose({ ...healthy, apache: { javas: { byDefault: newer, installed: () => installed }, maven: '/mvn' } })
+      .filter(({ check }) => check === 'java')
+      .map(({ status, message }) => `${status}: ${message}`);
+  const first = 'ok: Java 25 (/25/java) runs Hadoop 3.4.3 and later, ZooKeeper, and the KDC';
+  expect(found([newer, older])).toEqual([first, 'ok: Java 17 (/17/java) runs Hadoop before 3.4.3']);
+  expect(found([newer])).toEqual([
+    first,
+    'warning: Hadoop before 3.4.3 needs a JDK 17 to 22, and none was found: the default Java, 25, is too new',
+  ]);
+});
+
 test.each<[Partial<Machine>, string, string, string]>([
   [{ node: '20.19.0' }, 'node', 'error', 'Node 26'],
   [{ node: '25.9.0' }, 'node', 'error', 'Node 26'],

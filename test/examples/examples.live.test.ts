@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { pythonPackages } from '../apache/python.js';
 import { root } from '../cluster/lab-fixture.js';
-import { USERS_JAVA } from '../setup/jdk.js';
 import { examples, shell } from './shell.js';
 
 async function pythonFor(example) {
@@ -29,7 +28,7 @@ test('JUnit', async () => {
   const copy = join(root, '.cache/examples/junit');
   rmSync(copy, { recursive: true, force: true });
   cpSync(join(examples, 'junit'), copy, { recursive: true });
-  const env = { ...USERS_JAVA, PATH: `${join(root, 'lab/bin')}:${USERS_JAVA.PATH}` };
+  const env = { PATH: `${join(root, 'lab/bin')}:${process.env.PATH}` };
   expect(await shell(copy, 'mvn -B -ntp test', env)).toContain('Tests run: 2, Failures: 0, Errors: 0, Skipped: 0');
 });
 

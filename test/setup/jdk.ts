@@ -1,21 +1,25 @@
-/** Hadoop 3.3.6 does not run on Java 23 or later, so the tests select an installed JDK 17. */
-import { existsSync, readdirSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+/**
+ * Many tests run `java` and `javac` themselves with the jars of Hadoop 3.3.6, so a JDK for that release comes first on
+ * the PATH. JAVA_HOME keeps the machine's default Java, which halab and Maven prefer: a lab has to find its own JDK.
+ */
+import { delimiter, dirname } from 'node:path';
+import { hasCode } from '../../src/base/errors.js';
+import { HADOOP_VERSION } from '../../src/base/versions.js';
+import { chooseJava, rangeOf } from '../../src/cluster/runtime/apache/java-choice.js';
+import { findJavas } from '../../src/cluster/runtime/apache/java.js';
 
-/** Where Debian and Ubuntu install JDKs. */
-const JDKS = '/usr/lib/jvm';
+try {
+  // Without a PATH and JAVA_HOME, no launcher is run. That of macOS would offer to install Java.
+  if ((await findJavas({ HOME: process.env.HOME })).installed().length > 0) await selectJdk();
+} catch (error) {
+  // Only test/apache needs Java, and its fetch.ts reports what is missing.
+  if (!hasCode(error, 'UNSUPPORTED')) throw error;
+}
 
-const home = (existsSync(JDKS) ? readdirSync(JDKS) : [])
-  .filter((name) => /\b17\b/.test(name))
-  .map((name) => join(JDKS, name))
-  .findLast((each) => existsSync(join(each, 'bin', 'javac')));
-
-process.env.TESTS_USERS_JAVA ??= JSON.stringify({ PATH: process.env.PATH, JAVA_HOME: process.env.JAVA_HOME ?? '' });
-
-/** The variables that select the machine's own Java again, for what also has to run on the current release. */
-export const USERS_JAVA = JSON.parse(process.env.TESTS_USERS_JAVA);
-
-if (home !== undefined && process.env.JAVA_HOME !== home) {
-  process.env.JAVA_HOME = home;
-  process.env.PATH = `${join(home, 'bin')}${delimiter}${process.env.PATH}`;
+async function selectJdk(): Promise<void> {
+  const javas = await findJavas(process.env);
+  const { java, reason } = chooseJava(javas, rangeOf({ product: 'hadoop', version: HADOOP_VERSION }), 'test/apache');
+  if (reason === undefined) return;
+  if ('path' in javas.byDefault) process.env.JAVA_HOME ||= dirname(dirname(javas.byDefault.path));
+  process.env.PATH = `${dirname(java.path)}${delimiter}${process.env.PATH}`;
 }

@@ -155,6 +155,7 @@ describe('the Runtime interface', () => {
     expect(found.sort()).toEqual([
       // These run no role: they check the machine for Java and cached releases, and a version for its form.
       'src/api/bugs.ts -> apache/release.ts',
+      'src/cli/commands/doctor.ts -> apache/java-choice.ts',
       'src/cli/commands/doctor.ts -> apache/java.ts',
       'src/cli/completion/complete.ts -> apache/release.ts',
       'src/predict/release.ts -> apache/release.ts',

@@ -3,8 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.js';
-import { hasCode } from '../../base/errors.js';
-import { findJava, findOnPath, type Java } from '../../cluster/runtime/apache/java.js';
+import { hasCode, type LabError } from '../../base/errors.js';
+import { chooseJava, RELEASE_RANGES } from '../../cluster/runtime/apache/java-choice.js';
+import { findJavas, findOnPath, type Javas } from '../../cluster/runtime/apache/java.js';
 import { checkPort } from '../../cluster/plan/addresses.js';
 import { prefersOneAddress } from '../../cluster/plan/loopback.js';
 import { knownLabs } from '../../cluster/registry.js';
@@ -31,9 +32,9 @@ export interface Machine {
   /** Undefined without a terminal. */
   readonly size: { readonly columns: number; readonly rows: number } | undefined;
   readonly unicode: boolean;
-  /** What Apache's daemons need: a suitable Java or why there is none, and the path of Maven. */
+  /** What Apache's daemons need: the Java installations or why JAVA_HOME is unusable, and the path of Maven. */
   readonly apache?: {
-    readonly java: Java | { readonly message: string; readonly remedy: string | undefined };
+    readonly javas: Javas | LabError;
     readonly maven: string | undefined;
   };
 }
@@ -68,7 +69,7 @@ async function inspectMachine(): Promise<Machine> {
     size: [process.stdout, process.stderr].find(({ isTTY, columns }) => isTTY && columns > 0),
     unicode: textStyle().unicode,
     apache: {
-      java: await findJava(process.env).catch((error: unknown) =>
+      javas: await findJavas(process.env).catch((error: unknown) =>
         hasCode(error, 'UNSUPPORTED') ? error : Promise.reject(error),
       ),
       maven: findOnPath('mvn', process.env),
@@ -119,24 +120,45 @@ export function diagnose(machine: Machine): readonly Finding[] {
   ];
 }
 
-/** Never an error, because only `--hadoop` and `--zookeeper` need these. */
+/** Never an error, because only Apache's daemons need these. */
 function apacheFindings({ apache }: Machine): readonly Finding[] {
   if (apache === undefined) return [];
-  const { java, maven } = apache;
-  const optional = (remedy = ''): string => `Only --hadoop and --zookeeper need it. ${remedy}`;
+  const { javas, maven } = apache;
   return [
-    'path' in java
-      ? { check: 'java', status: 'ok', message: `Java ${java.version} (${java.path})` }
-      : { check: 'java', status: 'warning', message: java.message, remedy: optional(java.remedy) },
+    ...('byDefault' in javas ? javaFindings(javas) : [javaWarning(javas)]),
     maven === undefined
       ? {
           check: 'maven',
           status: 'warning',
           message: "There is no mvn on the PATH, so Apache's releases cannot be fetched",
-          remedy: optional('Install Maven, or give those options an installation directory.'),
+          remedy: optional('Install Maven, or give --hadoop and --zookeeper an installation directory.'),
         }
       : { check: 'maven', status: 'ok', message: `Maven (${maven})` },
   ];
+}
+
+const optional = (remedy = ''): string => `Only Apache's daemons need it. ${remedy}`;
+
+const javaWarning = ({ message, remedy }: LabError): Finding => ({
+  check: 'java',
+  status: 'warning',
+  message,
+  remedy: optional(remedy),
+});
+
+/** One finding for each group of releases that run on the same versions of Java. */
+function javaFindings(javas: Javas): readonly Finding[] {
+  const list = new Intl.ListFormat('en');
+  return [...Map.groupBy(RELEASE_RANGES, ({ newestJava }) => newestJava).values()].map((ranges) => {
+    const titles = list.format(ranges.map(({ title }) => title));
+    try {
+      const { java } = chooseJava(javas, ranges[0]!, ranges.length === 1 ? titles : `Running ${titles}`);
+      return { check: 'java', status: 'ok', message: `Java ${java.version} (${java.path}) runs ${titles}` };
+    } catch (error) {
+      if (hasCode(error, 'UNSUPPORTED')) return javaWarning(error);
+      throw error;
+    }
+  });
 }
 
 function terminalFindings({ term, size, unicode }: Machine): readonly Finding[] {

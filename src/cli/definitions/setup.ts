@@ -10,7 +10,7 @@ export function addSetupCommands(halab: HalabCommand): void {
     .summary('Check whether this machine can run a lab')
     .description(
       'Check the Node version, loopback addresses, open-file limit, stale labs and terminal, and print a remedy for ' +
-        'each problem. The exit code is 1 if a lab cannot run.',
+        "each problem. List the Java that would run each of Apache's releases. The exit code is 1 if a lab cannot run.",
     )
     .jsonOption()
     .example('halab doctor', 'Run the checks')

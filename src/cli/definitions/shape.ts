@@ -15,11 +15,14 @@ function ports(text: string): readonly number[] {
 
 export function addRuntimeOptions(command: HalabCommand): HalabCommand {
   return command
-    .option('--hadoop <version|dir>', "Run Apache Hadoop's daemons: a version such as 3.3.6, or an installation")
-    .option('--zookeeper <version|dir>', "Run Apache ZooKeeper's servers: a version such as 3.8.4, or an installation");
+    .option('--hadoop <version|dir>', "Run Apache Hadoop's daemons: a version such as 3.5.0, or an installation")
+    .option('--zookeeper <version|dir>', "Run Apache ZooKeeper's servers: a version such as 3.9.7, or an installation");
 }
 
-export const KERBEROS_OPTION = ['--kerberos', "Secure the cluster with the lab's own KDC; implies --hadoop"] as const;
+export const KERBEROS_OPTION = [
+  '--kerberos',
+  "Secure the cluster with the lab's own KDC; implies --hadoop 3.5.0",
+] as const;
 
 /** Those that apply to a simulated cluster too. */
 export function addClusterOptions(command: HalabCommand): HalabCommand {

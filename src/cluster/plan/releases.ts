@@ -19,6 +19,9 @@ export const PRODUCTS: Readonly<Record<Product, ProductFacts>> = {
   kerby: { name: 'Kerby', example: '2.1.2' },
 };
 
+/** What a lab runs if the user names no release: the newest supported one. It runs on every Java that a lab accepts. */
+export const DEFAULT_HADOOP = '3.5.0';
+
 export const productOf = ({ kind }: Pick<PlannedRole, 'kind'>): Product =>
   kind === 'zookeeper' ? 'zookeeper' : kind === 'kdc' ? 'kerby' : 'hadoop';
 

@@ -7,7 +7,7 @@ import type { Draft } from '../plan/draft.js';
 import { KDC_ID, kdcOf } from '../plan/kerberos.js';
 import type { Lab } from '../plan/plan.js';
 import { secondLabOrWipe } from '../state/lab-command.js';
-import { PRODUCTS } from '../plan/releases.js';
+import { DEFAULT_HADOOP, productOf, PRODUCTS } from '../plan/releases.js';
 import { userPlaces, type Origin } from '../plan/user-places.js';
 import { isBefore } from './apache/release.js';
 import { RUNTIME_CHECKS, withRuntimes } from './choose.js';
@@ -16,9 +16,16 @@ import { nameRefusals, ownRoleRefusals, protectionRefusals, refuseAll } from './
 /** 88 needs root. */
 const KDC_PORT = 10_088;
 
-/** `--kerberos` runs Apache's Hadoop, by default in the release that halab's own roles follow. */
-const withHadoop = (choices: RuntimeChoices, ofTopology: RuntimeChoices): RuntimeChoices =>
-  'hadoop' in ofTopology ? choices : { hadoop: PRODUCTS.hadoop.example, ...choices };
+/**
+ * `--kerberos` runs Apache's Hadoop. Roles for which no release is named get that of the topology's other HDFS roles,
+ * or else that of the existing lab, or else the newest.
+ */
+function withHadoop(plain: Draft, { options, ofTopology, existing }: KerberosRequest): RuntimeChoices {
+  if ('hadoop' in ofTopology || 'hadoop' in options) return options;
+  const hosts = [...withRuntimes(plain, ofTopology, options, []).hosts, ...(existing?.plan.hosts ?? [])];
+  const { runtime } = hosts.flatMap(({ roles }) => roles).find((it) => productOf(it) === 'hadoop' && it.runtime) ?? {};
+  return { hadoop: runtime?.dir ?? runtime?.version ?? DEFAULT_HADOOP, ...options };
+}
 
 export interface KerberosRequest {
   /** `--hadoop` and `--zookeeper`. */
@@ -32,8 +39,8 @@ export interface KerberosRequest {
 
 /** The draft with its runtimes and a KDC. Rejects LabError `UNSUPPORTED` with all refusals, or as `withRuntimes`. */
 export async function withKerberos(plain: Draft, request: KerberosRequest): Promise<Draft> {
-  const { options, ofTopology, conf, existing, origin } = request;
-  const draft = withRuntimes(plain, ofTopology, withHadoop(options, ofTopology), []);
+  const { ofTopology, conf, existing, origin } = request;
+  const draft = withRuntimes(plain, ofTopology, withHadoop(plain, request), []);
   const roles = draft.hosts.flatMap((host) => host.roles);
   const own = roles.filter(({ runtime }) => runtime === undefined);
   // The ZooKeeper client of Hadoop before 3.3 cannot be given the server's principal.

@@ -17,6 +17,11 @@ import type { GateWord } from '../process/gate.js';
 export interface Runtime extends RuntimeTraits {
   /** The program of this kind of role, without what a lab adds to it. */
   program(kind: PlannedRole['kind']): Program;
+  /**
+   * Checks that this machine has the program that runs these roles, and reports one that is not the user's default.
+   * Rejects LabError `UNSUPPORTED`. Absent if that is this process's own program.
+   */
+  check?(lab: Lab, roles: readonly PlannedRole[], progress: Progress): Promise<void>;
   /** Writes what these roles start from. None of them is running. Absent if they need nothing. */
   prepare?(lab: Lab, roles: readonly PlannedRole[], options: PrepareOptions): Promise<Prepared>;
   /** Gives running roles the changed configuration files, for a refresh. Absent if they read the lab's own. */

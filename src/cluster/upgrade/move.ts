@@ -6,6 +6,7 @@ import type { Lab, Moves, PlannedRole } from '../plan/plan.js';
 import type { RuntimeOptions } from '../plan/shape.js';
 import { stopRoles } from '../launch.js';
 import type { Progress } from '../runtime/runtime.js';
+import { withRelease } from '../plan/releases.js';
 import { changesOf, fetchFor, readNameDirs, withChanges, type Change } from './changes.js';
 import { disksFor } from './progress.js';
 import { refusalOf, type Refusal } from './rules.js';
@@ -50,7 +51,11 @@ export async function moveRoles(
     done = changes;
   };
   try {
-    const started = await startRoles(before, roles, { notice: (text) => progress.notice?.(text), stop });
+    const started = await startRoles(before, roles, {
+      notice: (text) => progress.notice?.(text),
+      stop,
+      moved: wanted.map(({ role, to }) => withRelease(role, to)),
+    });
     const moved = started.map(({ role, pid }) => ({ role, pid, change: done.find((it) => it.role.id === role.id) }));
     const dataNodes = moved.filter(({ role, change }) => role.kind === 'datanode' && change !== undefined);
     await Promise.all(dataNodes.map(({ role }) => untilRegistered(before, role, progress)));

@@ -1,5 +1,5 @@
 /** Stand-ins for a JDK, Maven and Apache's jars, so that these tests need no Java. */
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { put } from '../sandbox-fixture.js';
@@ -31,7 +31,7 @@ export function zooKeeperJars(dir, version) {
 }
 
 export function fakeJdk(version = '17.0.9', modules = 'java.base jdk.compiler') {
-  const home = mkdtempSync(join(tmpdir(), 'jdk-'));
+  const home = realpathSync(mkdtempSync(join(tmpdir(), 'jdk-')));
   put(join(home, 'release'), `JAVA_VERSION="${version}"\nMODULES="${modules}"\n`);
   put(join(home, 'bin', 'java'), '#!/bin/sh\nexit 1\n', 0o755);
   return home;

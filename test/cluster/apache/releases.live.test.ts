@@ -2,45 +2,25 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { checkJava, findJava } from '../../../src/cluster/runtime/apache/java.js';
+import { findJavas } from '../../../src/cluster/runtime/apache/java.js';
 import { fetchRelease } from '../../../src/cluster/runtime/apache/maven.js';
 import { cacheDirectory, jarsIn, runtimeFrom } from '../../../src/cluster/runtime/apache/release.js';
 import { put } from '../sandbox-fixture.js';
 import { fakeEnvironment, fakeJdk, hadoopJars, jarWith, zooKeeperJars } from './fake-tools.js';
 
 describe('Java', () => {
-  test('JAVA_HOME comes before the PATH', async () => {
-    const PATH = join(fakeJdk('21.0.1'), 'bin');
-    expect(await findJava({ PATH })).toMatchObject({ version: '21.0.1' });
-    expect(await findJava({ PATH, JAVA_HOME: fakeJdk('17.0.2') })).toMatchObject({ version: '17.0.2' });
-  });
-
   test('a launcher is asked for its JDK', async () => {
     const [home, { HOME, PATH }] = [fakeJdk(), fakeEnvironment()];
     put(join(PATH, 'java'), `#!/bin/sh\necho "    java.home = ${home}\n    java.version = 17.0.9" >&2\n`, 0o755);
-    expect(await findJava({ HOME, PATH })).toEqual({ path: join(home, 'bin', 'java'), version: '17.0.9' });
+    const { byDefault } = await findJavas({ HOME, PATH });
+    expect(byDefault).toEqual({ path: join(home, 'bin', 'java'), version: '17.0.9', hasCompiler: true });
   });
 
-  test.each([
-    [{ PATH: '/nonexistent' }, 'there is no java on the PATH'],
-    [{ JAVA_HOME: '/nonexistent' }, 'JAVA_HOME is /nonexistent'],
-    [{ JAVA_HOME: fakeJdk('1.8.0_392') }, 'is Java 1.8.0_392'],
-    [{ JAVA_HOME: fakeJdk('11.0.24') }, 'need Java 17 or later'],
-    [{ JAVA_HOME: fakeJdk('17.0.9', 'java.base') }, 'lacks the module jdk.compiler'],
-  ])('an unsuitable one is refused (%#)', async (env, message) => {
-    await expect(findJava(env)).rejects.toMatchObject({
-      message: expect.stringContaining(message),
-      remedy: expect.stringContaining('JAVA_HOME'),
-    });
-  });
-
-  test('Hadoop before 3.4.3 is refused on Java 23 and later', () => {
-    const check = (java, version) => () => checkJava({ path: 'java', version: java }, { product: 'hadoop', version });
-    expect(check('25', '3.3.6')).toThrow('Hadoop 3.3.6 does not run on Java 25');
-    expect(check('23.0.1', '3.4.2')).toThrow('does not run');
-    expect(check('25', '2.10.2')).toThrow('does not run');
-    expect(check('21.0.4', '3.3.6')).not.toThrow();
-    expect(check('25', '3.4.10')).not.toThrow();
+  test('a launcher without a JDK is reported in its own words', async () => {
+    const { HOME, PATH } = fakeEnvironment();
+    put(join(PATH, 'java'), '#!/bin/sh\necho "No version is set" >&2\nexit 1\n', 0o755);
+    const { byDefault } = await findJavas({ HOME, PATH });
+    expect(byDefault).toEqual({ problem: `${PATH}/java does not run: No version is set` });
   });
 });
 

@@ -7,12 +7,13 @@ import { openOrMakeLab } from '../../../src/cluster/open-or-make.js';
 import { rolesOfPlan } from '../../../src/cluster/plan/plan.js';
 import { writePidFile } from '../../../src/cluster/process/pid-file.js';
 import { cacheDirectory } from '../../../src/cluster/runtime/apache/release.js';
+import { startRoles } from '../../../src/cluster/start.js';
 import { hostPath, pidFile } from '../../../src/cluster/state/state-dir.js';
 import { installRelease } from '../../../src/cluster/upgrade/install.js';
 import { moveRoles } from '../../../src/cluster/upgrade/move.js';
 import { root } from '../lab-fixture.js';
 import { put, Sandbox } from '../sandbox-fixture.js';
-import { fakeEnvironment, hadoopJars } from './fake-tools.js';
+import { fakeEnvironment, fakeJdk, hadoopJars } from './fake-tools.js';
 
 const env = fakeEnvironment();
 for (const version of ['3.3.5', '3.3.6', '3.4.3', '3.5.0'])
@@ -69,4 +70,24 @@ test('a running role, or a release that cannot be fetched, changes nothing', asy
   writePidFile(pidFile(lab.dir, 'jn2'), process.pid);
   await expect(installRelease(lab, ['jn1', 'jn2'], { hadoop: '3.3.5' })).rejects.toThrow('jn2 is running');
   expect(stored()).toEqual(before);
+});
+
+test('a restart stops nothing if there is no Java to start it again', async () => {
+  const { lab } = await labWith('', { hadoop: '3.3.6' });
+  const roles = rolesOfPlan(lab.plan).filter(({ id }) => id === 'jn1');
+  let isStopped = false;
+  const stop = async () => void (isStopped = true);
+  await expect(startRoles({ ...lab, env: { ...env, JAVA_HOME: '/none' } }, roles, { stop })).rejects.toThrow('/none');
+  expect(isStopped).toBe(false);
+});
+
+test('a move reports the Java of the new release', async () => {
+  const { lab } = await labWith('', { hadoop: '3.3.6' });
+  const on25 = { ...lab, env: { ...env, JAVA_HOME: fakeJdk('25'), PATH: join(fakeJdk('17.0.999'), 'bin') } };
+  const roles = rolesOfPlan(lab.plan).filter(({ id }) => id === 'jn1');
+  const notices: string[] = [];
+  const moving = moveRoles(on25, roles, { hadoop: '3.3.5' }, { notice: (text) => notices.push(text) });
+  // These JDKs fail whenever they are run.
+  await expect(moving).rejects.toThrow("Java 17.0.999 cannot build the lab's Java agent");
+  expect(notices).toEqual([expect.stringMatching(/^Hadoop 3.3.5 runs on Java 17.0.999 /)]);
 });

@@ -8,13 +8,23 @@ import { jvmKerberos } from '../../../src/cluster/runtime/apache/kerberos-settin
 import { Sandbox } from '../sandbox-fixture.js';
 import { kerberizedLab } from './fixture.js';
 
-test('the KDC gets a host of its own, and HDFS runs on Apache 3.3.6 unless a release is chosen', async () => {
+test('the KDC gets a host of its own, and HDFS runs on the newest release unless one is chosen', async () => {
   const { lab, role } = await kerberizedLab(new Sandbox());
   expect(lab.plan).toMatchObject({ version: 3, kerberos: { zookeeper: false } });
   expect(lab.plan.hosts.at(-1)).toMatchObject({ name: 'krb', roles: [{ id: 'kdc' }] });
-  expect([role('nn1').runtime, role('zk1').runtime]).toEqual([{ version: '3.3.6' }, undefined]);
+  expect([role('nn1').runtime, role('zk1').runtime]).toEqual([{ version: '3.5.0' }, undefined]);
   for (const choice of [{ options: { hadoop: '3.4.3' } }, { ofTopology: { hadoop: '3.4.3' } }])
     expect((await kerberizedLab(new Sandbox(), choice)).role('nn1').runtime).toEqual({ version: '3.4.3' });
+});
+
+test('the release that the topology names for some HDFS roles is also that of the others', async () => {
+  const { role } = await kerberizedLab(new Sandbox(), { ofTopology: { zookeeper: '3.9.7', nn2: '3.3.6' } });
+  expect(['nn1', 'jn1', 'dn1'].map((id) => role(id).runtime.version)).toEqual(['3.3.6', '3.3.6', '3.3.6']);
+});
+
+test('an existing lab keeps its release when the topology no longer names it', async () => {
+  const { lab: existing } = await kerberizedLab(new Sandbox(), { ofTopology: { hadoop: '3.3.6' } });
+  expect((await kerberizedLab(new Sandbox(), { existing })).role('nn1').runtime).toEqual({ version: '3.3.6' });
 });
 
 test("the KDC's host does not take the name of the user's", async () => {

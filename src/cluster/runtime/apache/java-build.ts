@@ -1,4 +1,4 @@
-/** Compiles one of the lab's Java programs with the user's JDK, into a jar in the cache. */
+/** Compiles one of the lab's Java programs with the JDK that will run it, into a jar in the cache. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -40,7 +40,7 @@ export async function buildJar(java: Java, cacheDir: string, program: JavaProgra
     if (!failed) return;
     const reason = stderr.trim().split('\n')[0] || shortMessage;
     throw new LabError('UNSUPPORTED', `Java ${java.version} cannot build ${title}: ${reason}`, {
-      remedy: 'Set JAVA_HOME to a JDK 17.',
+      remedy: 'Set JAVA_HOME to a JDK 25 or 17, on which halab is tested.',
     });
   };
   let work: string | undefined;

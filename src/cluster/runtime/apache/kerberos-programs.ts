@@ -7,6 +7,7 @@ import { readFaults } from '../../faults/faults.js';
 import { ensureRealm } from '../../kerberos/realm.js';
 import { CLIENT_PRINCIPAL, INSTANCE, kdcOf, KERBEROS_USER, krb5Conf, REALM } from '../../plan/kerberos.js';
 import { envOf, type Lab, type PlannedRole } from '../../plan/plan.js';
+import type { Release } from '../../plan/releases.js';
 import { kerberosFiles, keytabFile } from '../../state/state-dir.js';
 import { replaceFile } from '../../state/state-file.js';
 import { JVM_LOCALE, propertyOptions, TUNING } from './command.js';
@@ -27,10 +28,11 @@ export function kdcOptions({ dir }: Lab, { id, ports: [port = 0] }: PlannedRole)
 }
 
 /** Also writes the keytabs. Resolves with the jar. Kerby has been fetched. Rejects LabError `BAD_LAB`, `DISK_FULL`. */
-export async function prepareKerberos(lab: Lab, java: Java): Promise<string> {
+export async function prepareKerberos(lab: Lab, javaFor: (release: Release) => Java): Promise<string> {
   const kdc = kdcOf(lab.plan);
   const kerby = kdc && releaseOf(kdc);
   assert(kdc !== undefined && kerby !== undefined, `lab ${lab.plan.name} has no KDC`);
+  const java = javaFor(kerby);
   const classPath = jarsIn(kerby.product, directoryOf(kerby, envOf(lab))).join(delimiter);
   const jar = await buildJar(java, cacheDirectory(envOf(lab)), {
     name: 'kerberos',

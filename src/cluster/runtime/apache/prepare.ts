@@ -43,13 +43,12 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
   const { notice, signal, mayRecord = false } = options;
   const { dir, plan, env } = lab;
   checkDirectory(dir);
-  const java = await provideReleases(
+  const javaFor = await provideReleases(
     lab,
     [...roles, ...rolesOfPlan(plan).filter(({ kind }) => kind === 'kdc')],
     options,
   );
-  const agent = await buildAgent(java, cacheDirectory(envOf(lab)));
-  const kerberos = plan.kerberos && (await prepareKerberos(lab, java));
+  const kerberos = plan.kerberos && (await prepareKerberos(lab, javaFor));
   const described =
     options.described ??
     (await draftPlan(plan.source, {
@@ -67,6 +66,8 @@ export async function prepareJvms(lab: Lab, roles: readonly PlannedRole[], optio
     assert(release !== undefined, `${role.id} is not one of Apache's daemons`);
     // The log of an earlier release can be long, and reading it must not count against the start's time limit.
     await summarizeInSteps(summarizedLog(dir, role), signal);
+    const java = javaFor(release);
+    const agent = await buildAgent(java, cacheDirectory(envOf(lab)));
     const key = JSON.stringify(release);
     const own = role.kind === 'kdc' && kerberos !== undefined ? [kerberos] : [];
     const jars = classPaths.get(key)?.jars ?? [...jarsOf(lab, release), ...own];

@@ -24,6 +24,7 @@ import { prepareHostFiles } from '../../host-conf/before-start.js';
 export const apacheRuntime: Runtime = {
   ...APACHE_TRAITS,
   program: jvmProgram,
+  check: async (lab, roles, progress) => (await import('./provide.js')).checkJavas(lab, roles, progress),
   prepare: async (lab, roles, options) => (await import('./prepare.js')).prepareJvms(lab, roles, options),
   updateFiles: async (lab, roles, described) => (await import('./prepare.js')).updateSiteFiles(lab, roles, described),
   launch: spawnJvm,
