@@ -229,7 +229,7 @@ class Simulated implements SimArena {
 
   async move(): Promise<readonly Affected[]> {
     throw new LabError('UNSUPPORTED', "the simulator runs halab's own roles, which cannot be upgraded", {
-      remedy: 'To rehearse an upgrade, start a lab with `halab up --hadoop 3.3.6`.',
+      remedy: 'To rehearse an upgrade, start a lab with `halab up --hadoop 3.4.3`.',
     });
   }
 

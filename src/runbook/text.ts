@@ -132,7 +132,7 @@ export function runbookText(runbook: Runbook, style: TextStyle, filling?: Fillin
   }
   if (runbook.afterwards !== undefined) block('Afterwards', runbook.afterwards);
   block('Rehearsal', runbook.rehearsal);
-  const releases = runbook.variables.some(({ name }) => name === 'OLD_VERSION') ? ' --hadoop 3.3.6 --to 3.4.3' : '';
+  const releases = runbook.variables.some(({ name }) => name === 'OLD_VERSION') ? ' --hadoop 3.4.3 --to 3.5.0' : '';
   page.line(INDENT, [`halab runbook ${selectorOf(runbook)} --rehearse /etc/hadoop/conf${releases}`, 'accent']);
   return page.toString();
 }

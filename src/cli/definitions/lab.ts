@@ -55,7 +55,7 @@ export function addLabCommands(halab: HalabCommand): void {
       'Start a second lab with three NameNodes and an observer',
     )
     .example(
-      'halab up --hadoop 3.4.3 --zookeeper 3.9.7 --name apache',
+      'halab up --hadoop 3.5.0 --zookeeper 3.9.7 --name apache',
       "Run Apache's own daemons; needs Java and Maven",
     )
     .example('halab up /etc/hadoop/conf --name prod', 'Start a second lab from your own configuration')

@@ -230,7 +230,7 @@ function addDrillCommands(halab: HalabCommand): void {
     })
     .example('halab drill run kill-active', 'Run a drill with real processes')
     .example('halab drill run kill-active --existing', 'Run it on the lab that is running')
-    .example('halab drill run kill-active --hadoop 3.3.6 --zookeeper 3.8.4', "Run it on Apache's own daemons")
+    .example('halab drill run kill-active --hadoop 3.5.0 --zookeeper 3.9.7', "Run it on Apache's own daemons")
     .example('halab drill run kill-active --sim --runs 100', 'Simulate it with 100 seeds')
     .runs(async () => (await commands()).runDrillCommand);
 

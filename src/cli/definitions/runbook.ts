@@ -55,6 +55,6 @@ export function addRunbookCommand(halab: HalabCommand): void {
     .example('halab runbook rebuild-standby', 'Print one')
     .example('halab runbook rebuild-standby --cluster /etc/hadoop/conf --script', 'Write its script')
     .example('halab runbook rolling-restart --rehearse /etc/hadoop/conf', 'Rehearse it with your configuration')
-    .example('halab runbook rolling-upgrade --rehearse --hadoop 3.3.6 --to 3.4.3', 'Rehearse an upgrade')
+    .example('halab runbook rolling-upgrade --rehearse --hadoop 3.4.3 --to 3.5.0', 'Rehearse an upgrade')
     .runs(async () => (await import('../commands/runbook.js')).runbookCommand);
 }

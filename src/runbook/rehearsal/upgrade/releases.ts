@@ -28,7 +28,7 @@ export function releasesFor(
     new LabError('USAGE', problem, {
       remedy:
         'Specify the release before the upgrade with --hadoop and the newer one with --to: ' +
-        `halab runbook ${id} --rehearse --hadoop 3.3.6 --to 3.4.3`,
+        `halab runbook ${id} --rehearse --hadoop 3.4.3 --to 3.5.0`,
     });
   const release = (flag: string, choice: string | undefined): ApacheRuntime => {
     if (!choice) throw refusal(`the rehearsal of ${id} needs ${flag}`);
