@@ -16,10 +16,13 @@ test.each(['kill-zkfc', 'stop-host', 'graceful-failover', 'one-way-zkfc', 'wiped
   },
 );
 
-const KERBEROS_DRILLS = ['delegation-token', 'kdc-down', 'stale-keytab', 'formatzk-missing', 'wiped-journalnode'];
+const KERBEROS_DRILLS = [
+  ...['delegation-token', 'kdc-down', 'stale-keytab'].map((name) => [name, {}]),
+  ...['formatzk-missing', 'wiped-journalnode'].map((name) => [name, { hadoop: '3.3.6' }]),
+];
 
-test.each(KERBEROS_DRILLS)('%s passes with Kerberos', async (name) => {
-  const { verdict, error, expectations, violations } = await runDrill(name, { kerberos: true });
+test.each(KERBEROS_DRILLS)('%s passes with Kerberos', async (name, release) => {
+  const { verdict, error, expectations, violations } = await runDrill(name, { kerberos: true, ...release });
   const failed = expectations.filter(({ held }) => !held);
   expect({ verdict, error, failed, violations }).toEqual({ verdict: 'passed', failed: [], violations: [] });
 });

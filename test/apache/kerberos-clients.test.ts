@@ -116,7 +116,7 @@ beforeAll(async () => {
   execFileSync('mkfifo', [decoy]);
   const files = ['KRB5_CONFIG', 'KRB5CCNAME', 'KRB5_KTNAME', 'KRB5_CLIENT_KTNAME', 'KRB5KEYTAB'];
   const options = ['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', '_JAVA_OPTIONS'];
-  const words = ['run', '--kerberos', '--dir', lab.dir, '--start-timeout', '400'];
+  const words = ['run', '--kerberos', '--hadoop', '3.3.6', '--dir', lab.dir, '--start-timeout', '400'];
   run = new Program([join(root, 'lab/bin/halab'), ...words, '--', process.execPath, '-e', PRINT_ENVIRONMENT], {
     ...process.env,
     ...Object.fromEntries([...files, 'HADOOP_TOKEN_FILE_LOCATION'].map((name) => [name, decoy])),

@@ -2,27 +2,27 @@
 drill: kdc-down
 title: The active NameNode is killed while the KDC is down
 lesson: |
-  A failover works without the KDC only if every ticket that it needs has been issued. Here the standby tails edits over
-  RPC, for which it has a ticket. Without dfs.ha.tail-edits.in-progress it reads them over HTTP, and aborts if it has no
-  ticket for a JournalNode's web server yet. A restart always needs the KDC: the killed NameNode cannot log in and
-  exits, so the cluster has no standby. Restore the KDC first, and restart nothing while it is down.
+  The daemons' RPC connections keep working without the KDC, so nothing fails at first. But the standby reads the last
+  edits over HTTP during its promotion, each such read needs a new ticket, and so it aborts. Only before Hadoop 3.4 does
+  dfs.ha.tail-edits.in-progress make it use RPC instead. A restart needs the KDC too: the killed NameNode cannot log in
+  and exits. HDFS is down until the KDC is back. Restore the KDC first, and restart nothing while it is down.
 kerberos: true
 config:
   # A JournalNode that first contacts its peers while the KDC is down loses its login.
-  hadoop: {dfs.ha.tail-edits.in-progress: true, dfs.journalnode.enable.sync: false}
+  hadoop: {dfs.journalnode.enable.sync: false}
 steps:
   - at: 2s
     kill: kdc
   - name: crash
     kill: active
-  - name: restart
-    after: {state: {$standby: active}}
+  - after: {state: {$standby: down}}
     start: $active
     fails: /login/i
-  - start: kdc
-  - start: $active
+  - name: repair
+    start: kdc
+  - start: [$active, $standby]
 expect:
-  - {event: BecameActive, role: $standby, within: 10s, after: crash}
-  - failovers: {atLeast: 1, atMost: 1}
-  - outage: {atMost: 10s}
-  - {state: {cluster: settled}, within: 60s, after: restart}
+  - {log: Error while authenticating with endpoint, role: $standby, within: 30s, after: crash}
+  - {ends: $standby, within: 30s, after: crash}
+  - {event: BecameActive, within: 60s, after: repair}
+  - {state: {cluster: settled}, within: 60s, after: repair}
