@@ -23,15 +23,23 @@ const POWER_LAG_MS = 5000;
 /** `isInjected` is false for what the cluster did by itself, such as an abort or a kill by sshfence. */
 export function withDisturbance(
   account: Account,
-  seen: Omit<Disturbance, 'disturbanceIds'>,
+  seen: Pick<Disturbance, 'kind' | 'role' | 'fault' | 'text' | 'atMs' | 'isAbort' | 'injected'>,
   isInjected: boolean,
 ): Account {
   const { injection } = account;
   const parties = seen.fault === undefined ? [seen.role, memberOf(account, seen.role)?.host] : concerned(seen.fault);
   const isOfStep = isInjected && injection && (injection.targets?.some((target) => parties.includes(target)) ?? true);
+  // As for the account itself, one shape keeps the many searches of the disturbances fast.
   const added: Disturbance = {
-    ...seen,
-    ...(isOfStep && { step: injection.text, atMs: injection.atMs }),
+    kind: seen.kind,
+    role: seen.role,
+    fault: seen.fault,
+    text: seen.text,
+    atMs: isOfStep ? injection.atMs : seen.atMs,
+    step: isOfStep ? injection.text : undefined,
+    endedMs: undefined,
+    isAbort: seen.isAbort,
+    injected: seen.injected,
     disturbanceIds: nextDisturbanceIds(account),
     isEffect: !isInjected && seen.kind === 'down',
     leader: account.leader,

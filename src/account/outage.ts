@@ -37,7 +37,7 @@ export const lengthOf = (outage: Outage, nowMs: number): number =>
   Math.max(0, (outage.measured?.toMs ?? outage.endedMs ?? nowMs) - startOf(outage));
 
 /** A fault that cost less than this is not named. The timers of a healthy cluster vary by as much. */
-const NAMED_MS = 700;
+export const NAMED_MS = 700;
 
 /** The faults that prolonged an outage, the longest first, each with its total and the phase that it delayed most. */
 export function holdupsOf({ shares, takeovers, endedMs }: Outage): readonly Share[] {

@@ -1,9 +1,9 @@
 /** Follows the outages of a nameservice beside its account: when they begin and end, and what caused them. */
 import { SLOW_CALL_MS } from '../base/timer-report.js';
-import { charged, newCharges, type Charges } from './charges.js';
+import { charged, newCharges, type Charges, type Step } from './charges.js';
 import { aftermathOf } from './culprits.js';
 import { withOrigins, type Origins } from './origins.js';
-import type { Culprit, Outage } from './outage.js';
+import { NAMED_MS, type Culprit, type Outage } from './outage.js';
 import { inForce, SAME_COMMAND_MS, since } from './reach.js';
 import { activeZkfcOf, factsOf, memberOf, partsOf, type Account, type Disturbance } from './state.js';
 import { withParts, type Cause } from './takeover.js';
@@ -16,6 +16,8 @@ export interface Outages {
   /** The latest one as it was when it ended, even if it was too short to count. */
   readonly closed?: Open | undefined;
   readonly origins: Origins;
+  /** How many older ones `ended` no longer has. */
+  readonly dropped?: number | undefined;
 }
 
 interface Open extends Omit<Outage, 'shares'>, Charges {
@@ -25,6 +27,8 @@ interface Open extends Omit<Outage, 'shares'>, Charges {
   readonly isWrite: boolean;
   /** No fault stopped the writes directly, so its cause is that of the failover. */
   readonly isOfFailover: boolean;
+  /** Set while its charges are put off: the last step, and the outage before that. */
+  readonly deferred?: { readonly open: Open; readonly origins: Origins; readonly step: Step } | undefined;
 }
 
 export const NO_OUTAGES: Outages = { ended: [], origins: new Map() };
@@ -43,38 +47,63 @@ export function foldOutages(outages: Outages, before: Account, after: Account, a
   if (before === after) return outages;
   const origins = withOrigins(outages.origins, before, after, atMs, outages.open?.cause);
   const known = origins === outages.origins ? outages : { ...outages, origins };
-  const stall = stallOf(after);
+  // In this order, the stall of `before` is still remembered from the previous step.
+  const [earlier, stall] = [stallOf(before), stallOf(after)];
   if (outages.open === undefined) {
     const from = before.active;
-    const isNew = stall !== undefined && from !== undefined && stallOf(before) === undefined;
+    const isNew = stall !== undefined && from !== undefined && earlier === undefined;
     if (!isNew) return known;
     const next = withBeginning(known, from, stall, atMs);
     return { ...next, open: followed(next.open, after, stall, atMs) };
   }
   const step = { before, after, atMs, isLast: stall === undefined };
-  const open = followed(charged(outages.open, outages.origins, step), after, stall, atMs);
+  const open = followed(chargedIfLong(outages.open, outages.origins, step), after, stall, atMs);
   return stall === undefined ? withEnd(known, open, after.active) : { ...known, open };
 }
 
 /** The outage that is under way, with the time since the last entry. */
 export function openOutageOf({ open, origins }: Outages, account: Account, nowMs: number): Outage | undefined {
   if (open === undefined || (open.isSlow && nowMs - open.beganMs < LONG_MS)) return undefined;
-  return charged(open, origins, { before: account, after: account, atMs: nowMs, isLast: true });
+  return chargedIfLong(open, origins, { before: account, after: account, atMs: nowMs, isLast: true });
+}
+
+/** Charging is most of a fold's work, and a short outage names no fault. It is put off until the outage is long. */
+function chargedIfLong(open: Open, origins: Origins, step: Step): Open {
+  const lengthMs = step.atMs - open.beganMs;
+  if (lengthMs < 0 || lengthMs >= NAMED_MS || open.shares.length > 0) return charged(caughtUp(open), origins, step);
+  return { ...open, chargedMs: Math.max(step.atMs, open.chargedMs), deferred: { open, origins, step } };
+}
+
+function caughtUp(open: Open): Open {
+  if (open.deferred === undefined) return open;
+  const { open: earlier, origins, step } = open.deferred;
+  const { shares, attempted, blockers } = charged(caughtUp(earlier), origins, step);
+  return { ...open, shares: shares.map((each) => renamed(step.after, each)), attempted, blockers, deferred: undefined };
+}
+
+function renamed<T extends Culprit>(account: Account, culprit: T): T {
+  const parts = partsOf(account, culprit);
+  return parts.length === culprit.disturbanceIds?.length ? withParts(culprit, parts) : culprit;
 }
 
 /** Ends the open outage where it stands, because nothing more will be observed of it. */
 export function withoutOpenOutage(outages: Outages): Outages {
-  const { open, ended } = outages;
-  return { ...NO_OUTAGES, ended: open === undefined ? ended : withEnd(outages, open, undefined).ended };
+  const { open } = outages;
+  const { ended, dropped } = open === undefined ? outages : withEnd(outages, open, undefined);
+  return { ...NO_OUTAGES, ended, dropped };
 }
 
-const appended = ({ ended }: Outages, outage: Outage): readonly Outage[] => [...ended.slice(1 - KEPT_OUTAGES), outage];
+function appended(outages: Outages, outage: Outage): Outages {
+  const { ended, dropped = 0 } = outages;
+  if (ended.length < KEPT_OUTAGES) return { ...outages, ended: [...ended, outage] };
+  return { ...outages, ended: [...ended.slice(1), outage], dropped: dropped + 1 };
+}
 
 function withEnd(outages: Outages, open: Open, to: string | undefined): Outages {
   const { beganMs, chargedMs: endedMs, from, cause, shares, takeovers, isSlow } = open;
   if (isSlow && endedMs - beganMs < LONG_MS) return { ...outages, open: undefined, closed: open };
   const outage = { beganMs, endedMs, from, to, cause, shares, takeovers };
-  return { ...outages, open: undefined, closed: open, ended: appended(outages, outage) };
+  return { ...appended(outages, outage), open: undefined, closed: open };
 }
 
 function causeFrom(faults: readonly Disturbance[], atMs: number, symptom = 'unknown'): Cause {
@@ -112,10 +141,6 @@ function followed(open: Open, account: Account, stall: Stall | undefined, atMs: 
   const { last, running } = account;
   const earlier = open.takeovers.filter(({ promotedMs }) => promotedMs !== last?.promotedMs);
   const takeovers = last !== undefined && last.promotedMs >= open.beganMs ? [...earlier, last] : earlier;
-  const renamed = <T extends Culprit>(each: T): T => {
-    const parts = partsOf(account, each);
-    return parts.length === each.disturbanceIds?.length ? withParts(each, parts) : each;
-  };
   // The signals of one command arrive one by one.
   const isNew =
     takeovers.length === 0 && (atMs - open.beganMs <= SAME_COMMAND_MS || (open.isSlow && open.isOfFailover));
@@ -130,8 +155,8 @@ function followed(open: Open, account: Account, stall: Stall | undefined, atMs: 
   return {
     ...open,
     takeovers: takeovers.length > KEPT_TAKEOVERS ? takeovers.toSpliced(1, 1) : takeovers,
-    cause: (isOfFailover ? (takeovers[0] ?? running)?.cause : undefined) ?? renamed(own),
-    shares: open.shares.map(renamed),
+    cause: (isOfFailover ? (takeovers[0] ?? running)?.cause : undefined) ?? renamed(account, own),
+    shares: open.shares.map((each) => renamed(account, each)),
     isOfFailover,
     isWrite: stall === undefined ? open.isWrite : stall.isWrite === true,
     isSlow: open.isSlow && (stall === undefined || stall.slowSinceMs !== undefined),
@@ -160,7 +185,7 @@ export function withWriterGap(outages: Outages, account: Account, fromMs: number
   const { ended, open } = outages;
   // The call that was slow has not kept the writer waiting.
   if (open?.isSlow && toMs - open.beganMs < LONG_MS)
-    return { ...outages, open: { ...open, beganMs: toMs, ...newCharges(toMs) } };
+    return { ...outages, open: { ...open, beganMs: toMs, ...newCharges(toMs), deferred: undefined } };
   if (open !== undefined) return outages;
   const last = ended.at(-1);
   if (last?.endedMs !== undefined && last.measured === undefined && fromMs <= last.endedMs && last.endedMs <= toMs) {
@@ -177,5 +202,5 @@ export function withWriterGap(outages: Outages, account: Account, fromMs: number
   if (isFirst && slowers.length === 0) return outages;
   const cause = causeFrom(slowers, fromMs);
   const outage = { beganMs: fromMs, endedMs: toMs, measured: { fromMs, toMs }, cause, shares: [], takeovers: [] };
-  return { ...outages, ended: appended(outages, { ...outage, from: active.id, to: active.id }) };
+  return appended(outages, { ...outage, from: active.id, to: active.id });
 }

@@ -13,16 +13,20 @@ import {
   type Peer,
   type Reach,
 } from '../base/reachability.js';
+import { rememberLast } from '../base/remember-last.js';
 import { formQuorum, memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
 
-export const faultsOf = (disturbances: readonly Disturbance[]): readonly FaultInForce[] =>
-  disturbances.flatMap(({ fault }) => fault ?? []);
+/** A fold asks about the same disturbances hundreds of times. */
+export const faultsOf = rememberLast((disturbances: readonly Disturbance[]): readonly FaultInForce[] =>
+  disturbances.map(({ fault }) => fault).filter((fault) => fault !== undefined),
+);
 
 /** An account knows neither the roles' timeouts nor the age of their connections. */
 const useOf = ({ ports }: Member): LinkUse => ({ ports, looksUp: true, timeoutMs: SHORT_TIMEOUT_MS });
 
-export const inForce = ({ disturbances }: Account): readonly Disturbance[] =>
-  disturbances.filter(({ endedMs }) => endedMs === undefined);
+const unended = rememberLast((all: readonly Disturbance[]) => all.filter(({ endedMs }) => endedMs === undefined));
+
+export const inForce = ({ disturbances }: Account): readonly Disturbance[] => unended(disturbances);
 
 /** Those in force, and those that ended at `sinceMs` or later. */
 export const since = ({ disturbances }: Account, sinceMs: number): readonly Disturbance[] =>
@@ -34,18 +38,22 @@ export const isHalted = (disturbances: readonly Disturbance[], id: string | unde
 
 /** `least` is the weakest answer of the model that counts. */
 export function reaches(disturbances: readonly Disturbance[], a: Peer, b: Member, least: Reach = 'maybe'): boolean {
-  return !isHalted(disturbances, b.id) && ['yes', least].includes(reachOf(faultsOf(disturbances), a, b, useOf(b)));
+  if (isHalted(disturbances, b.id)) return false;
+  const faults = faultsOf(disturbances);
+  return faults.length === 0 || ['yes', least].includes(reachOf(faults, a, b, useOf(b)));
 }
 
 export function canWrite(disturbances: readonly Disturbance[], member: Member, least: Reach = 'maybe'): boolean {
-  const disk = diskState(faultsOf(disturbances), placeOf(member));
+  const faults = faultsOf(disturbances);
+  if (faults.length === 0) return true;
+  const disk = diskState(faults, placeOf(member));
   const isSlow = latencyLevel(disk.delayMs + disk.jitterMs, SHORT_TIMEOUT_MS) === 'unknown';
   return disk.failure === undefined && !disk.failingSync && (least === 'maybe' || !isSlow);
 }
 
 /** Whether the disturbance affects the link between two roles in any way. */
 export const affectsLink = (disturbance: Disturbance, a: Peer, b: Member): boolean =>
-  obstaclesOn(faultsOf([disturbance]), a, b, useOf(b)).length > 0;
+  disturbance.fault !== undefined && obstaclesOn([disturbance.fault], a, b, useOf(b)).length > 0;
 
 /** Whether the disturbance affects a role's process or disk. */
 export function affectsRole({ role, fault: inForce }: Disturbance, { id, host, kind }: Member): boolean {

@@ -5,7 +5,7 @@ import type { Entry } from '../recorder/entry.js';
 import type { Acknowledged } from '../workload/writer.js';
 import { foldEntry, foldObservation, foldWrite, type Observation } from './account.js';
 import type { Outage } from './outage.js';
-import { foldOutages, NO_OUTAGES, openOutageOf } from './outages.js';
+import { foldOutages, NO_OUTAGES, openOutageOf, withWriterGap } from './outages.js';
 import { progressOf, type Progress } from './progress.js';
 import { activeZkfcOf, newAccount, type Account, type Injection } from './state.js';
 import type { Promoted } from './takeover.js';
@@ -14,7 +14,9 @@ export type Evidence =
   | Entry
   | ({ readonly kind: 'injection'; readonly wallMs: number } & Omit<Injection, 'atMs'>)
   /** An HDFS write that the NameNode `by` acknowledged. */
-  | { readonly kind: 'write'; readonly wallMs: number; readonly by: string | undefined };
+  | { readonly kind: 'write'; readonly wallMs: number; readonly by: string | undefined }
+  /** A writer has had no acknowledgement since `fromMs`. */
+  | { readonly kind: 'gap'; readonly wallMs: number; readonly fromMs: number };
 
 export interface RunFailovers {
   readonly finished: readonly Promoted[];
@@ -59,6 +61,7 @@ export function accountOfRun(
     if (each.wallMs < startedAtMs && each.kind === 'event' && !isProgressEvent(each.event)) continue;
     if (each.kind === 'injection') account = { ...account, injection: { ...each, atMs: each.wallMs } };
     else if (each.kind === 'write') account = foldWrite(account, each.by, each.wallMs);
+    else if (each.kind === 'gap') outages = withWriterGap(outages, account, each.fromMs, each.wallMs);
     else account = foldEntry(account, each);
     outages = foldOutages(outages, earlier, account, each.wallMs);
     endMs = each.wallMs;

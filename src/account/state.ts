@@ -3,6 +3,7 @@ import { controllerOf, mappedRoles, seenBy, type ClusterMap, type MappedRole } f
 import type { LabEvent } from '../base/events.js';
 import type { FaultInForce, Party } from '../base/fault.js';
 import { isQuorum, type QuorumGroups } from '../base/quorum.js';
+import { rememberLast } from '../base/remember-last.js';
 import type { RunningConfig } from '../base/running-config.js';
 import type { Span } from './ledger.js';
 import type { Cause, Period, Promoted, Takeover } from './takeover.js';
@@ -33,9 +34,9 @@ export interface Disturbance extends Cause {
   /** Its own id, so that it can serve as a cause. */
   readonly disturbanceIds: readonly [number];
   readonly kind: 'down' | 'paused' | 'silent' | 'fault';
-  readonly role?: string;
-  readonly fault?: FaultInForce;
-  readonly isAbort?: boolean;
+  readonly role?: string | undefined;
+  readonly fault?: FaultInForce | undefined;
+  readonly isAbort?: boolean | undefined;
   /** The cluster ended the process by itself: it aborted, or was fenced. */
   readonly isEffect?: boolean;
   readonly injected?: Injected | undefined;
@@ -54,7 +55,9 @@ export const partsOf = (
   { disturbances }: Account,
   { disturbanceIds = [] }: Pick<Cause, 'disturbanceIds'>,
 ): readonly Disturbance[] =>
-  disturbanceIds.flatMap((id) => disturbances.filter((each) => each.disturbanceIds[0] === id));
+  disturbanceIds
+    .map((id) => disturbances.findLast((each) => each.disturbanceIds[0] === id))
+    .filter((each) => each !== undefined);
 
 export type RunningTimer = Omit<Extract<LabEvent, { type: 'TimerStarted' }>, 'type' | 'elapsedMs'> & {
   readonly role: string;
@@ -134,12 +137,12 @@ export interface Account {
   /** Since when no session has held the lock. */
   readonly unlockedMs?: number | undefined;
   /** The ZooKeeper server that became leader last. */
-  readonly leader?: string;
-  readonly leaderSinceMs?: number;
+  readonly leader?: string | undefined;
+  readonly leaderSinceMs?: number | undefined;
   /** Since when the ZooKeeper servers that run and have a leader have been no quorum. */
   readonly leaderlessMs?: number | undefined;
   /** The latest such period that has ended. */
-  readonly lastLeaderless?: { readonly fromMs: number; readonly toMs: number };
+  readonly lastLeaderless?: { readonly fromMs: number; readonly toMs: number } | undefined;
   /** Those in force and the latest that have ended, oldest first. */
   readonly disturbances: readonly Disturbance[];
   /** The latest step. `isSeen` means that an event has shown its effect. */
@@ -156,15 +159,40 @@ export interface Account {
   /** Since the previous failover: the periods in which this one could not proceed until an operator acted. */
   readonly repairWaits?: readonly Period[] | undefined;
   /** When the edit log's current segment began. */
-  readonly segmentMs?: number;
+  readonly segmentMs?: number | undefined;
   /** The end of the previous failover. The next one cannot begin earlier. */
   readonly settledMs: number;
   readonly running?: Takeover | undefined;
   readonly last?: Promoted | undefined;
 }
 
+/** Every field is present from the start. V8 copies and reads objects of one shape several times faster. */
 export function accountOfMembers(members: readonly Member[], isAutomatic: boolean): Account {
-  return { members, isAutomatic, facts: new Map(), disturbances: [], timers: [], spans: [], settledMs: -Infinity };
+  return {
+    members,
+    isAutomatic,
+    facts: new Map(),
+    active: undefined,
+    lock: undefined,
+    unconfirmed: undefined,
+    unlockedMs: undefined,
+    leader: undefined,
+    leaderSinceMs: undefined,
+    leaderlessMs: undefined,
+    lastLeaderless: undefined,
+    disturbances: [],
+    injection: undefined,
+    timers: [],
+    voters: undefined,
+    groups: undefined,
+    timeouts: undefined,
+    spans: [],
+    repairWaits: undefined,
+    segmentMs: undefined,
+    settledMs: -Infinity,
+    running: undefined,
+    last: undefined,
+  };
 }
 
 export function newAccount(map: ClusterMap, nameservice: string = map.nameservice): Account {
@@ -175,11 +203,16 @@ export function newAccount(map: ClusterMap, nameservice: string = map.nameservic
   return accountOfMembers(members, own.automaticFailover);
 }
 
+const indexOf = rememberLast((members: readonly Member[]) => ({
+  byId: new Map<string | undefined, Member>(members.toReversed().map((member) => [member.id, member])),
+  byKind: Map.groupBy(members, ({ kind }) => kind),
+}));
+
 export const memberOf = ({ members }: Account, id: string | undefined): Member | undefined =>
-  members.find((member) => member.id === id);
+  indexOf(members).byId.get(id);
 
 export const membersOf = ({ members }: Account, kind: Member['kind']): readonly Member[] =>
-  members.filter((member) => member.kind === kind);
+  indexOf(members).byKind.get(kind) ?? [];
 
 export const votersOf = (account: Account): readonly Member[] =>
   membersOf(account, 'zookeeper').filter(

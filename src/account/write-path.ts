@@ -2,6 +2,7 @@
 import { holdsOn } from '../base/fault-policy.js';
 import { isQuorum } from '../base/quorum.js';
 import { placeOf, type Peer } from '../base/reachability.js';
+import { rememberLast } from '../base/remember-last.js';
 import {
   affectsLink,
   affectsPath,
@@ -33,6 +34,7 @@ export interface Stall {
 /** The silence of a role counts as a pause, unless every role is silent: then the observer has lost its connection. */
 function observed(account: Account): readonly Disturbance[] {
   const disturbances = inForce(account);
+  if (!disturbances.some(({ kind }) => kind === 'silent')) return disturbances;
   const isHeard = account.members.some(({ id }) => !disturbances.some(({ role }) => role === id));
   return disturbances.map((each) => (each.kind === 'silent' && isHeard ? { ...each, kind: 'paused' } : each));
 }
@@ -63,12 +65,13 @@ export function slowersOf(account: Account, nameNode: Member, among: readonly Di
 }
 
 function blockersOf(account: Account, active: Member, among: readonly Disturbance[]): readonly Disturbance[] {
+  if (among.length === 0) return among;
   const own = reasonsFor(among, (some) => !reaches(some, CLIENT, active) || isHeld(active, some));
   return own.length > 0 ? own : reasonsFor(among, (some) => lacksJournal(account, active, some));
 }
 
 /** Undefined while it serves. */
-export function stallOf(account: Account): Stall | undefined {
+export const stallOf = rememberLast((account: Account): Stall | undefined => {
   const active = memberOf(account, account.active);
   if (active === undefined) return undefined;
   const reasons = blockersOf(account, active, inForce(account));
@@ -76,7 +79,7 @@ export function stallOf(account: Account): Stall | undefined {
   if (reasons.length > 0 || !isActive || isSuperseded || isInSafeMode) return { reasons };
   const silent = blockersOf(account, active, observed(account));
   return silent.length > 0 ? { reasons: silent, slowSinceMs: silent.at(-1)?.atMs } : unreportedStallOf(account, active);
-}
+});
 
 /** A signal from outside the lab leaves no event, and an unreliable link or disk may or may not stop the writes. */
 function unreportedStallOf(account: Account, active: Member): Stall | undefined {

@@ -2,8 +2,10 @@
 import { actOn, changedIds, restartOn, type Verb } from '../arena/actions.js';
 import { openLiveArena } from '../arena/live.js';
 import { assert, LabError } from '../base/errors.js';
+import { damageText, type OnDamage } from '../base/file-damage.js';
 import { openLab } from '../cluster/lab.js';
 import { labSeenBy, nameNodesOfPlan, type Lab } from '../cluster/plan/plan.js';
+import { reportMissingLogs } from '../cluster/process/logs.js';
 import { tailEvents } from '../cluster/runtime/events.js';
 import { logFile } from '../cluster/state/state-dir.js';
 import { LineTail } from '../host/live/line-tail.js';
@@ -20,6 +22,13 @@ import { DISK_METHODS, LAB_METHODS, NET_METHODS, type LabMethod } from './signat
 import type { Environment, FailoverOptions, RunningLab, Target, WaitOptions } from './types.js';
 
 const WAIT_TIMEOUT = '1m';
+
+/** A test must not pass, or wait, on what is left of a file. */
+const onDamage: OnDamage = (damage) => {
+  throw new LabError(damage.kind === 'unreadable' ? 'DISK_FAILED' : 'CORRUPT', damageText(damage), {
+    data: { ...damage },
+  });
+};
 
 interface Facts {
   readonly env: Environment;
@@ -110,8 +119,15 @@ export function runningLab(owned: PrivateLab, { env, warnings, gaps, signal }: F
     },
     logs: async (target) => {
       const roles = await arena.resolve(namesOf(target));
+      reportMissingLogs(
+        lab,
+        roles.map(({ id }) => id),
+        onDamage,
+      );
       return roles
-        .flatMap(({ id }) => new LineTail(logFile(lab.dir, id)).readLast(() => false).map((line) => `${line}\n`))
+        .flatMap(({ id }) =>
+          new LineTail(logFile(lab.dir, id), [], onDamage).readLast(() => false).map((line) => `${line}\n`),
+        )
         .join('');
     },
     kill: (target, { powerLoss = false } = {}) => act(powerLoss ? 'powerLoss' : 'kill')(target),
@@ -150,7 +166,7 @@ export function runningLab(owned: PrivateLab, { env, warnings, gaps, signal }: F
     events: (options) => {
       checkArguments('lab.events', LAB_METHODS.events, [options]);
       const { since = Date.now(), signal: other } = options ?? {};
-      return tailEvents(lab.dir, { sinceMs: since, pollMs: 25, settleMs: 25, signal: orStopped(other) });
+      return tailEvents(lab.dir, { sinceMs: since, pollMs: 25, settleMs: 25, signal: orStopped(other), onDamage });
     },
     stop,
     [Symbol.asyncDispose]: stop,

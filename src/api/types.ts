@@ -200,9 +200,9 @@ export interface RunningLab extends RehearsalGaps, AsyncDisposable {
   status(): Promise<LabStatus>;
   /** Whether HDFS would come back if the active NameNode died now, as `halab check`. Resolves whatever the verdict. */
   check(options?: CheckOptions): Promise<Readiness & RehearsalGaps & StubGaps>;
-  /** Events in time order, until the lab stops or the signal aborts. */
+  /** Events in time order, until the lab stops or the signal aborts. It throws if an event file is damaged. */
   events(options?: EventOptions): AsyncGenerator<StampedEvent, void, void>;
-  /** The last 16 MiB of the log of one process, or of several in turn. */
+  /** The last 16 MiB of the log of one process, or of several in turn. Rejects if a log is damaged. */
   logs(target: Target): Promise<string>;
 
   /** SIGKILL. With `powerLoss`, whole hosts become unreachable and lose what they had not synced. */

@@ -12,6 +12,7 @@ import type { StampedEvent, StampedTrace } from '../base/events.js';
 import type { Fault, FaultInForce, Party } from '../base/fault.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import type { NotTested } from '../base/not-tested.js';
+import type { ObservedOutage } from '../base/observed-outage.js';
 import type { UserScript } from '../base/user-script.js';
 import type { Clock, Host } from '../host/host.js';
 import type { RoleSignal } from '../host/role-signals.js';
@@ -167,6 +168,8 @@ export interface Arena {
    * runs on the first host.
    */
   command(argv: readonly string[], options?: CommandOptions): Promise<CommandResult>;
+  /** Stores what a run has observed with a live lab, for its list of outages and its dashboards. */
+  keepOutages?(outages: readonly ObservedOutage[]): Promise<void>;
   /** From now on; returns how to stop. */
   listen(listener: ArenaListener): () => void;
   close(): Promise<void>;

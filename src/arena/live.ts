@@ -158,6 +158,7 @@ export function openLiveArena(
 
     inflict: async (fault, options) => changed(await inflictFault(lab, fault, options)),
     faults: () => readFaults(lab),
+    keepOutages: async (outages) => (await import('../cluster/state/outage-log.js')).keepOutages(lab, outages),
     async heal(ids) {
       const { endFaults, healAll } = await power();
       if (ids !== undefined) return changed({ faults: await endFaults(lab, ids), resumed: [], started: [] });

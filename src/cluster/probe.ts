@@ -6,6 +6,7 @@
 import { mappedRoles } from '../base/cluster-map.js';
 import { hasCode, messageOf } from '../base/errors.js';
 import type { FaultInForce } from '../base/fault.js';
+import { DamageList } from '../base/file-damage.js';
 import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-state.js';
 import { observeAll } from '../observe/federation.js';
 import { cutOffText, type RoleReports } from '../observe/lab-facts.js';
@@ -64,14 +65,16 @@ export function createProber(lab: Lab): Prober {
       credentials: async () => (await import('./lab-credentials.js')).electionAuth(labSeenBy(lab, each.nameservice)),
     }),
   );
-  const reports = followReports(lab);
+  const damage = new DamageList();
+  const reports = followReports(lab, damage.report);
   let diagnosis: Promise<(status: LabStatus) => Promise<LabStatus>> | undefined;
   return {
     async probe({ timeoutMs = 1000, memory = true, diagnoses = false } = {}) {
       const faults = faultsOf(lab);
       const processes = new Map(rolesOfPlan(lab.plan).map((role) => [role.id, processOf(lab, role, faults)]));
       const silent = new Set([...processes].filter(([, { detail }]) => detail !== '').map(([id]) => id));
-      const status = statusOf(lab, await observer.observe({ timeoutMs, silent }), processes, reports(), memory);
+      const seen = statusOf(lab, await observer.observe({ timeoutMs, silent }), processes, reports(), memory);
+      const status = damage.all.length === 0 ? seen : { ...seen, damage: damage.all };
       if (!diagnoses) return status;
       diagnosis ??= import('./diagnosis/diagnosis.js').then(({ createDiagnosis }) => createDiagnosis(lab));
       return (await diagnosis)(status);

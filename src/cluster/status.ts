@@ -3,6 +3,7 @@
  * machine knows of the processes. `halab status --json`, the dashboard and the scripts read it; probe.ts fills it.
  */
 import type { FaultInForce } from '../base/fault.js';
+import type { FileDamage } from '../base/file-damage.js';
 import type { ClusterState, ProcessState, RoleState, Unavailable } from '../observe/cluster-state.js';
 import type { ApacheRuntime, UpgradeStatus } from './plan/plan.js';
 
@@ -40,5 +41,7 @@ export interface LabStatus extends ClusterState {
   readonly faults: readonly FaultInForce[];
   /** Absent unless a role has moved to a newer release, and that upgrade is not complete. */
   readonly upgrades?: readonly UpgradeStatus[];
+  /** Present if an event file or log that this status rests on is damaged or unreadable. */
+  readonly damage?: readonly FileDamage[];
   readonly hosts: readonly HostStatus[];
 }

@@ -1,5 +1,7 @@
 /** The rows of the open page or view, filtered, and the cursor among them. The overview is not a list. */
 import { DAEMON_NAMES } from '../base/cluster-map.js';
+import { damageText } from '../base/file-damage.js';
+import { partitionPoint } from '../base/partition-point.js';
 import { commandText, faultsFor } from './commands.js';
 import { note } from './protocol/layout.js';
 import { rolesOfKind } from './protocol/roles.js';
@@ -38,12 +40,13 @@ export const isList = ({ view, page }: DashboardState): boolean => view !== 'Ove
 
 export const matches = (text: string, filter: string): boolean => text.toLowerCase().includes(filter.toLowerCase());
 
+const hasId = (row: ViewRow): row is List['rows'][number] => row.id !== undefined;
+
 export function listOf(state: DashboardState): List {
   const { page, filter, cursor, view } = state;
-  const all = (page === undefined ? viewRows(state) : pageRows(state, page)).map((row, index) => ({
-    ...row,
-    id: row.id ?? `#${index}`,
-  }));
+  const all = (page === undefined ? viewRows(state) : pageRows(state, page)).map((row, index) =>
+    hasId(row) ? row : { ...row, id: `#${index}` },
+  );
   const found = page !== undefined || filter === '' ? all : all.filter(({ line }) => matches(plainText(line), filter));
   const rows = state.wrapsLogs ? found.flatMap((row) => wrappedRows(row, state.size.width - 1)) : found;
   const height = bodyHeight(state.size);
@@ -72,9 +75,12 @@ export const unwrappedId = (id: string): string => id.replace(/\n\d+$/, '');
 /** The cursor skips headings and notes, unless that would keep some of them off the screen. */
 function withScrollStops(selectable: readonly number[], count: number, height: number): readonly number[] {
   if (count <= height || selectable.length === count) return selectable;
-  return Array.from({ length: count }, (_, row) => row).filter(
-    (row) => selectable.includes(row) || selectable.every((each) => Math.abs(each - row) >= height / 2),
-  );
+  const isStop = (row: number): boolean => {
+    const next = partitionPoint(selectable, (each) => each < row);
+    const [above = -Infinity, below = Infinity] = [selectable[next - 1], selectable[next]];
+    return below === row || Math.min(row - above, below - row) >= height / 2;
+  };
+  return Array.from({ length: count }, (_, row) => row).filter(isStop);
 }
 
 /** The role that keys such as `k` act on. It is always on screen. */
@@ -99,7 +105,7 @@ export function detailsOf(state: DashboardState, id: string): readonly Line[] | 
 }
 
 function viewRows(state: DashboardState): readonly ViewRow[] {
-  const { history, inspection, logs, nowMs } = state.scene;
+  const { history, inspection, logs, logDamage = [], nowMs } = state.scene;
   // The views need 60 columns. On a narrower screen, the frame cuts their rows.
   const width = hasSidePane(state) ? Math.floor(state.size.width / 2) - 2 : Math.max(state.size.width, 60) - 1;
   const input: ViewInput = {
@@ -127,7 +133,10 @@ function viewRows(state: DashboardState): readonly ViewRow[] {
     case 'Znodes':
       return znodesView(input);
     case 'Logs':
-      return logsView(input, state.logFilter);
+      return [
+        ...logsView(input, state.logFilter),
+        ...logDamage.flatMap((each) => note(width, damageText(each), 'bad')),
+      ];
     case 'Endpoints':
       return state.scene.watched === undefined ? [] : endpointsView(state.scene.watched);
     case 'Outages':

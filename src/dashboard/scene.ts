@@ -1,4 +1,5 @@
 /** What a source gives the screens. A live lab, a running drill and a recording all produce a scene. */
+import type { FileDamage } from '../base/file-damage.js';
 import type { Inspection } from '../cluster/inspect/inspection.js';
 import type { LogLine } from '../cluster/process/logs.js';
 import type { Unavailable } from '../cluster/status.js';
@@ -7,6 +8,7 @@ import type { ClientView } from '../report/result.js';
 import type { Failover } from '../account/failover.js';
 import type { DrillView } from './drill-view.js';
 import type { History } from './history/history.js';
+import type { ServiceObservation } from './history/outages.js';
 import type { SimAction } from './sim/script.js';
 
 export interface ReplayState {
@@ -89,6 +91,12 @@ export interface Scene {
   readonly inspection?: Inspection | undefined;
   readonly logs: readonly LogLine[];
   readonly suspensions?: readonly Suspension[];
+  /** What the lab or the recording has stored about its outages. It takes precedence over the history. */
+  readonly observed?: readonly ServiceObservation[];
+  /** Of the files behind the history. */
+  readonly damage?: readonly FileDamage[];
+  /** Of the files behind `logs`. */
+  readonly logDamage?: readonly FileDamage[] | undefined;
   /** The outages that had ended when the dashboard opened. Reading them yields a `list` or an `error`. */
   readonly earlier?: { readonly untilMs: number; readonly list?: OutageList; readonly error?: string } | undefined;
 }

@@ -10,6 +10,7 @@ import type { Promoted } from '../account/takeover.js';
 import type { FaultInForce } from '../base/fault.js';
 import type { FindingId, ReadinessFinding, RootCause } from '../readiness/readiness.js';
 import type { History } from './history/history.js';
+import { recentOutages } from './history/outages.js';
 import { isUnknown } from './history/reach.js';
 import { roleIn } from './history/status.js';
 import { readinessOf } from './readiness.js';
@@ -84,10 +85,14 @@ function lastFailoverOf(scene: Scene, name: string, account: Account): Subject |
 
 /** The last outage, or the last failover if that is not older. */
 export function pastOf(scene: Scene, name: string, account: Account): Subject | undefined {
-  const outage = scene.history.services.get(name)?.outages.ended.at(-1);
+  const service = scene.history.services.get(name);
+  const outage = service && recentOutages(service, scene.observed).at(-1);
   const { endedMs: sinceMs = -Infinity, takeovers = [] } = outage ?? {};
   const isLatest =
-    outage?.to !== undefined && takeovers.length === 0 && sinceMs > (account.last?.promotedMs ?? account.settledMs);
+    outage !== undefined &&
+    outage.to === outage.from &&
+    takeovers.length === 0 &&
+    sinceMs > (account.last?.promotedMs ?? account.settledMs);
   return isLatest
     ? { kind: 'outage', outage, sinceMs, findings: [], faults: [] }
     : lastFailoverOf(scene, name, account);

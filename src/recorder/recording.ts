@@ -69,8 +69,9 @@ export async function openRecording(
   };
   let store: Store;
   try {
-    store = await openLevelStore(entriesDir(dir), entriesDir(dir));
+    // In this order, entries without their run.json are a sign of damage.
     await writeRunFile(dir, file);
+    store = await openLevelStore(entriesDir(dir), entriesDir(dir));
   } catch (error) {
     throw diskError(error, dir);
   }

@@ -49,7 +49,9 @@ export function listRuns(runsDir: string): readonly ListedRun[] {
     const dir = join(runsDir, id);
     const listed = { id, dir, bytes: bytesOf(dir) };
     try {
+      const hasEntries = existsSync(entriesDir(dir));
       const file = readRunFile(dir);
+      if (file === undefined && hasEntries && existsSync(dir)) throw damaged(dir, 'its run.json is missing', dir);
       // One that begins at this very moment.
       if (file === undefined) continue;
       found.push({ run: { ...listed, state: stateOf(file), file: shownFile(file) }, atMs: file.recordedAtMs });

@@ -3,9 +3,10 @@ import type { Holdup, Phase } from '../account/failover.js';
 import { causesOf, holdupsOf, lengthOf, prolongedBy, startOf, type Outage, type Share } from '../account/outage.js';
 import { timesOf } from '../account/takeover.js';
 import { durationText } from '../base/duration.js';
+import { damageText, type FileDamage } from '../base/file-damage.js';
 import { localTime } from '../base/java-date.js';
 import { table } from '../base/table.js';
-import { PHASE_WORDS } from './words.js';
+import { PHASE_WORDS, plural } from './words.js';
 
 export type OutageBasis = 'writer' | 'events' | 'polls';
 
@@ -22,6 +23,10 @@ export interface OutageList {
   readonly isPolled: boolean;
   /** Set if earlier events are no longer kept. */
   readonly sinceMs?: number | undefined;
+  /** How many earlier outages a dashboard that has run for long no longer holds. */
+  readonly dropped?: number | undefined;
+  /** If there is any, outages can be absent or wrong. */
+  readonly damage?: readonly FileDamage[] | undefined;
 }
 
 export const basisOf = ({ measured }: Outage, isPolled: boolean): OutageBasis =>
@@ -42,8 +47,8 @@ export function lengthText(outage: Outage, { nowMs, isPolled }: OutageList): str
 export function transitionText({ from, to, takeovers, endedMs }: Outage): string {
   if (endedMs === undefined) return 'not over';
   if (to === undefined) return 'end unknown';
-  if (takeovers.length === 0) return 'no failover';
-  return from === to ? `${from} again` : `${from} → ${to}`;
+  if (from !== to) return `${from} → ${to}`;
+  return takeovers.length === 0 ? 'no failover' : `${from} again`;
 }
 
 /** One sentence for the faults that cost the same time in the same phase. `omitted` have been stated already. */
@@ -80,15 +85,22 @@ export const furtherSentences = (outage: Outage, cause: string): readonly string
 /** Local time: `2026-11-25 16:59:02`. */
 export const startText = (wallMs: number): string => localTime(wallMs).slice(0, 19).replace('T', ' ');
 
-export function listNotes({ outages, isPolled, sinceMs }: OutageList): readonly string[] {
+export function listNotes({ outages, isPolled, sinceMs, dropped = 0, damage = [] }: OutageList): readonly string[] {
   const isEstimated = outages.some(({ outage }) => outage.measured === undefined);
   return [
+    ...(outages.length > 0 && damage.length > 0 ? ['This list may be incomplete or wrong.'] : []),
+    ...damage.map(damageText),
     ...(isEstimated ? [`~ marks a duration ${BASIS_TEXTS[isPolled ? 'polls' : 'events']}.`] : []),
     ...(sinceMs === undefined ? [] : [`The events before ${startText(sinceMs)} are no longer kept.`]),
+    ...(dropped === 0 ? [] : [`The dashboard has dropped ${plural(dropped, 'earlier outage')}.`]),
   ];
 }
 
-export const NO_OUTAGE = 'No outage has occurred.';
+/** What an empty list means. */
+export function noOutageText({ damage = [], sinceMs }: OutageList): string {
+  if (damage.length > 0) return 'Whether an outage has occurred is unknown.';
+  return sinceMs === undefined ? 'No outage has occurred.' : `No outage has begun since ${startText(sinceMs)}.`;
+}
 
 /** The titles, and then the cells of each outage. Only a federated lab has a column for the nameservice. */
 export function outageCells(list: OutageList): readonly (readonly string[])[] {
@@ -104,7 +116,7 @@ export function outageCells(list: OutageList): readonly (readonly string[])[] {
 }
 
 export const outagesText = (list: OutageList): string =>
-  [list.outages.length === 0 ? NO_OUTAGE : table(outageCells(list)), ...listNotes(list)].join('\n');
+  [list.outages.length === 0 ? noOutageText(list) : table(outageCells(list)), ...listNotes(list)].join('\n');
 
 export interface OutageRecord {
   readonly nameservice: string;

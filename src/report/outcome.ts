@@ -4,6 +4,7 @@ import { notTestedLines } from '../base/not-tested.js';
 import type { RunMeta } from '../recorder/run-file.js';
 import { outsideLines } from './outside.js';
 import type { ClientView, NotChecked, RunResult, SafeModePeriod, WriteCounts } from './result.js';
+import { outageLines } from './run-outages.js';
 import { momentText, PHASE_WORDS, plural } from './words.js';
 import type { Failover } from '../account/failover.js';
 import { replacedLines } from '../base/replaced-keys.js';
@@ -155,6 +156,7 @@ export function remarks(result: RunResult): readonly string[] {
   return [
     ...replacedLines(result.profile, result.replacedByProfile),
     ...notTestedLines(result.notTested),
+    ...outageLines(result).map((line) => `Outage: ${line}.`),
     ...lossCauseTexts(result),
     openOutageText(result),
     uncountedText(result),

@@ -1,5 +1,7 @@
 /** A recording as reports want it: a whole result, even of a run that did not end, and what is to be said about it. */
+import { join } from 'node:path';
 import { hasCode, LabError, messageOf } from '../base/errors.js';
+import type { FileDamage } from '../base/file-damage.js';
 import type { Entry } from '../recorder/entry.js';
 import type { RunFile } from '../recorder/run-file.js';
 import { readRun, type RecordedRun } from '../recorder/runs.js';
@@ -14,6 +16,8 @@ export interface Recorded {
   readonly entries: readonly Entry[];
   /** What a reader must know of the recording itself: what it lacks, and why. */
   readonly notes: readonly string[];
+  /** The notes that mean that entries are absent, as data. */
+  readonly damage: readonly FileDamage[];
 }
 
 /** A result with the state of its recording, which distinguishes a running drill from a broken one. */
@@ -29,14 +33,16 @@ export async function readRecorded(runsDir: string, name: string): Promise<Recor
   const run = readRun(runsDir, name);
   const entries: Entry[] = [];
   const notes: string[] = [];
+  const path = join(runsDir, run.file.id);
+  const damage: FileDamage[] = [];
   try {
     for await (const entry of run.entries()) entries.push(entry);
   } catch (error) {
     // A result tells much without its entries, and what is there of them is worth showing.
     if (!hasCode(error, 'CORRUPT', 'LOCKED')) throw error;
-    notes.push(
-      run.state === 'running' ? 'the run is still in progress; its events can be shown when it has ended' : told(error),
-    );
+    const isRunning = run.state === 'running';
+    notes.push(isRunning ? RUNNING : told(error));
+    damage.push(isRunning ? { path, kind: 'incomplete', detail: RUNNING } : damageOf(error, path));
   }
   return {
     state: run.state,
@@ -44,6 +50,7 @@ export async function readRecorded(runsDir: string, name: string): Promise<Recor
     result: resultOf(run, entries),
     entries,
     notes: [...notes, ...notesOf(run.file)],
+    damage: [...damage, ...gapsOf(run.file).map((detail): FileDamage => ({ path, kind: 'incomplete', detail }))],
   };
 }
 
@@ -51,14 +58,23 @@ function told(error: LabError): string {
   return error.remedy === undefined ? messageOf(error) : `${error.message} (${error.remedy})`;
 }
 
-function notesOf({ trouble, omitted }: RunFile): readonly string[] {
-  const out: string[] = [];
-  if (trouble !== undefined) out.push(`the recording is incomplete: ${trouble}`);
-  if (omitted !== undefined && omitted.gatheredOperations > 0)
-    out.push(`${omitted.gatheredOperations} client operations are aggregated per second`);
-  if (omitted !== undefined && omitted.entries > 0)
-    out.push(`the recording was full: ${omitted.entries} entries were omitted`);
-  return out;
+const RUNNING = 'the run is still in progress; its events can be shown when it has ended';
+
+function damageOf({ message, data }: LabError, runDir: string): FileDamage {
+  const path = typeof data['path'] === 'string' ? data['path'] : runDir;
+  return { path, kind: 'malformed', detail: message.replace(`${path}: `, '') };
+}
+
+function gapsOf({ trouble, omitted }: RunFile): readonly string[] {
+  return [
+    ...(trouble === undefined ? [] : [`the recording is incomplete: ${trouble}`]),
+    ...(omitted?.entries ? [`the recording was full: ${omitted.entries} entries were omitted`] : []),
+  ];
+}
+
+function notesOf(file: RunFile): readonly string[] {
+  const gathered = file.omitted?.gatheredOperations ?? 0;
+  return [...gapsOf(file), ...(gathered > 0 ? [`${gathered} client operations are aggregated per second`] : [])];
 }
 
 /** What `result.ts` promises, from what the recorder kept; a run that did not end is `broken`, and says so. */

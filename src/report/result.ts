@@ -4,6 +4,7 @@
  */
 import type { RunMeta } from '../recorder/run-file.js';
 import type { StubGaps } from '../base/not-tested.js';
+import type { ObservedOutage } from '../base/observed-outage.js';
 import type { Violation } from '../checks/check.js';
 import type { AllDown, RoleEffect } from '../account/effects.js';
 import type { Failover } from '../account/failover.js';
@@ -146,6 +147,8 @@ export interface RunResult extends RunMeta, StubGaps {
   /** Present if a command or script left the lab, or was stubbed or refused. */
   readonly outside?: readonly OutsideCommand[];
   readonly failovers: readonly Failover[];
+  /** In the order of time. Absent from older recordings. */
+  readonly outages?: readonly ObservedOutage[];
   readonly client: ClientView | undefined;
   /** Present if the evidence of a known bug fits lost writes. */
   readonly lossCause?: LossCause;

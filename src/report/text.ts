@@ -4,6 +4,7 @@ import { notTestedLines } from '../base/not-tested.js';
 import { commandFacts } from './command.js';
 import { outsideFacts } from './outside.js';
 import { addPhaseBars } from './phase-bars.js';
+import { outageLines } from './run-outages.js';
 import type { Recorded } from './recorded.js';
 import type { RunResult } from './result.js';
 import { PLAIN_STYLE, TextPage, type TextStyle, type Tone } from './text-page.js';
@@ -161,6 +162,8 @@ function checksText(result: RunResult, skipped: number): string | undefined {
 function addTotals(page: TextPage, result: RunResult, verbose: boolean): void {
   const { client, seed, safeMode = [] } = result;
   page.gap();
+  for (const [index, line] of outageLines(result).entries())
+    page.paragraph((index === 0 ? 'Outage' : '').padEnd(11), line);
   if (client !== undefined) {
     const { failed, retried } = writeCounts(client);
     page.paragraph(

@@ -3,9 +3,10 @@
 // start that finds no summaries, and "later" the next one. Linux only; needs util-linux's `script`.
 //   node lab/setup.mjs && node test/bench/outage-day.mjs [ROUNDS]
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { repeatEvents, SHORT_OUTAGES } from './copied-outages.mjs';
 import { median, onTerminal } from './terminal.mjs';
 
 const [MAX_RATIO, ROUNDS, COPIES, DAY_MS] = [1.2, Number(process.argv[2] ?? 21), 250, 86_400_000];
@@ -15,26 +16,6 @@ const home = mkdtempSync(join(tmpdir(), 'halab-outage-day-'));
 const env = { ...process.env, XDG_STATE_HOME: home, HALAB_DIR: '', TERM: 'xterm-256color' };
 const eventsDir = join(home, 'halab/old/events');
 const halab = (name, line) => execFileSync(program, [...line.split(' '), '--name', name], { env, stdio: 'pipe' });
-
-/** Two failovers, a freeze and a cut. Afterwards the same NameNode is active again. */
-function haveOutages() {
-  const kills = ['kill-active', 'check --wait 60', 'kill-active', 'check --wait 60'];
-  for (const line of [...kills, 'pause active', 'heal', 'net cut active journalnode', 'heal']) halab('old', line);
-}
-
-const shifted = (text, byMs) => text.replace(/(?<="(?:wall|since)Ms":)[\d.]+/g, (ms) => ms - byMs);
-
-/** Moves the lab's start a day back, and fills the day with copies of what has happened since `sinceMs`. */
-function fillDay(sinceMs) {
-  for (const name of readdirSync(eventsDir).filter((each) => /\.(ndjson|jsonl)$/.test(each))) {
-    const lines = readFileSync(join(eventsDir, name), 'utf8').match(/.*\n/g) ?? [];
-    const part = (isLater) => lines.filter((line) => JSON.parse(line).wallMs >= sinceMs === isLater).join('');
-    const copies = Array.from({ length: COPIES }, (_, at) =>
-      shifted(part(true), ((COPIES - 1 - at) * DAY_MS) / COPIES),
-    );
-    writeFileSync(join(eventsDir, name), shifted(part(false), DAY_MS) + copies.join(''));
-  }
-}
 
 async function firstFrame(name) {
   const dash = onTerminal(`'${program}' dash --name ${name}`, env);
@@ -51,8 +32,8 @@ async function firstFrame(name) {
 try {
   for (const name of ['old', 'new']) halab(name, 'up --profile fast');
   const sinceMs = Date.now();
-  haveOutages();
-  fillDay(sinceMs);
+  for (const line of SHORT_OUTAGES) halab('old', line);
+  repeatEvents(eventsDir, sinceMs, COPIES, DAY_MS / COPIES);
   const beganMs = performance.now();
   const { outages } = JSON.parse(halab('old', 'show --outages --json'));
   console.log(`show --outages lists ${outages.length} in ${Math.round(performance.now() - beganMs)} ms.`);

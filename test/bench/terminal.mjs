@@ -25,9 +25,9 @@ export function onTerminal(command, env) {
     closed,
     press: (key) => child.stdin.write(key),
     /** The time from `act` until new output matches. */
-    async until(pattern, act = () => {}) {
+    async until(pattern, act = () => {}, limitMs = 60_000) {
       output = '';
-      const [startedMs, signal] = [performance.now(), AbortSignal.timeout(60_000)];
+      const [startedMs, signal] = [performance.now(), AbortSignal.timeout(limitMs)];
       act();
       while (!pattern.test(stripVTControlCharacters(output))) await once(child.stdout, 'data', { signal });
       return performance.now() - startedMs;

@@ -146,7 +146,7 @@ test('a stopped lab is not reported as a set of failures', () => {
 
 test("a client's pause before the fault does not count as waiting", () => {
   const history = after(write(-400, 'nn2'), killed, locked(9, 'zkfc1'), promoted(900, 'nn1'), write(950, 'nn1', 940));
-  expect(screenOf(history)).toContain('Failover nn2 → nn1   950 ms   writer waited 940 ms');
+  expect(screenOf(history)).toContain('Failover nn2 → nn1   950 ms   writer waited 950 ms');
 });
 
 describe('two NameNodes claim to be active', () => {

@@ -11,6 +11,20 @@ export const FAULTS = [
     caughtBy: 'test/drill/kill-active/rounds.test.ts',
   },
   {
+    name: "outages: a dashboard's measurement replaces the one that a run has reported",
+    file: 'src/account/observed.ts',
+    find: 'isFinal(a) - isFinal(b)',
+    replace: '0 * isFinal(a)',
+    caughtBy: 'test/account/observed.test.ts',
+  },
+  {
+    name: 'damaged files: a zeroed log is read without a warning',
+    file: 'src/host/live/line-tail.ts',
+    find: 'file.hasZeros ||= bytes.includes(0);',
+    replace: '',
+    caughtBy: 'test/dashboard/damaged-files.test.ts',
+  },
+  {
     name: 'confinement: a directory above the storage is allowed as a whole',
     file: 'src/cluster/confinement/trees.ts',
     find: 'if (!spared.some((each) => isWithin(path, each))) return [path];',

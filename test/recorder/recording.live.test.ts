@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -8,6 +9,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs';
@@ -187,6 +189,33 @@ describe('a damaged recording', () => {
       [torn]: 'damaged',
       [later]: 'damaged',
     });
+  });
+
+  test.each<[string, (path: string, bytes: Buffer) => void]>([
+    ['zeroed', (path, bytes) => writeFileSync(path, Buffer.alloc(bytes.length))],
+    ['cut in half', (path, bytes) => writeFileSync(path, bytes.subarray(0, bytes.length >> 1))],
+    ['emptied', (path) => writeFileSync(path, '')],
+    ['garbage', (path) => writeFileSync(path, 'garbage\n')],
+    ['missing', () => {}],
+    ['unreadable', (path) => symlinkSync(path, path)],
+    ['a directory', (path) => mkdirSync(path)],
+  ])('is read whole or is named, whichever of its files is %s', async (_, replace) => {
+    const intact = fresh();
+    const id = await recorded(intact, 'drill', [operation(5), operation(6), operation(7)]);
+    const names = readdirSync(join(intact, id, 'entries')).map((name) => join('entries', name));
+    for (const name of ['run.json', ...names]) {
+      const dir = fresh();
+      cpSync(intact, dir, { recursive: true });
+      const path = join(dir, id, name);
+      const bytes = readFileSync(path);
+      rmSync(path);
+      replace(path, bytes);
+      const outcome = await readRecorded(dir, 'latest').then(
+        ({ entries, damage }) => (entries.length === 3 ? 'whole' : damage.map((each) => each.path).join()),
+        (error) => error.message,
+      );
+      expect(outcome, name).toMatch(new RegExp(`^whole$|${id}`));
+    }
   });
 });
 

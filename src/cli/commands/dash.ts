@@ -2,6 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { openLiveArena } from '../../arena/live.js';
 import { LabError } from '../../base/errors.js';
+import { DamageList, damageWarning } from '../../base/file-damage.js';
 import { describeEvent, isDetail } from '../../base/event-text.js';
 import type { StampedEvent } from '../../base/events.js';
 import type { Lab } from '../../cluster/lab.js';
@@ -116,9 +117,12 @@ export async function watch(lab: Lab, options: WatchOptions): Promise<void> {
     const arena = openLiveArena(lab);
     const status = await arena.observe();
     printStatus(status, assessReadiness(arena.map, status));
+    const damage = new DamageList((each) => notice(damageWarning(each)));
+    for (const each of status.damage ?? []) damage.report(each);
     if (options.once === true) return;
     return untilInterrupted(async (signal) => {
-      for await (const event of tailEvents(lab.dir, { signal })) if (!isDetail(event)) print(eventText(event));
+      for await (const event of tailEvents(lab.dir, { signal, onDamage: damage.report }))
+        if (!isDetail(event)) print(eventText(event));
     });
   }
   const source = new LiveSource(lab, [...new Set([runsDir(lab), defaultRunsDir()])]);

@@ -1,13 +1,15 @@
 /** `halab logs [TARGET...]`: the logs of a lab's roles, merged in time order. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DamageList, damageWarning } from '../../base/file-damage.js';
 import { printableLine } from '../../base/printable.js';
 import { withChangedRoles } from '../../cluster/lab.js';
 import { rolesOfPlan } from '../../cluster/plan/plan.js';
 import { openLogs, type LogLevel, type LogLine } from '../../cluster/process/logs.js';
 import { stateDir } from '../../cluster/state/state-dir.js';
 import { liveCluster } from '../live-cluster.js';
+import { setExitCode } from '../../tools/shared/embedding.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
-import { notice, print } from '../../tools/shared/terminal.js';
+import { Exit, notice, print } from '../../tools/shared/terminal.js';
 
 interface LogsOptions extends PlaceOptions {
   readonly follow?: boolean;
@@ -23,8 +25,10 @@ export async function logs(targets: readonly string[], options: LogsOptions): Pr
   const { arena } = liveCluster(options);
   const { lab } = arena;
   const roles = (await arena.resolve(targets.length === 0 ? ['all'] : targets)).map(({ id }) => id);
+  const damage = new DamageList((each) => notice(damageWarning(each)));
+  const onDamage = damage.report;
   // The last lines of a level can be anywhere in a log.
-  const readers = [openLogs(lab, { roles, lines: options.level === 'debug' ? options.lines : Infinity })];
+  const readers = [openLogs(lab, { roles, onDamage, lines: options.level === 'debug' ? options.lines : Infinity })];
   const read = (): readonly LogLine[] =>
     readers.flatMap((reader) => reader.read()).filter(({ level }) => SEVERITY[level] >= SEVERITY[options.level]);
   const show = (lines: readonly LogLine[]): void => {
@@ -34,7 +38,8 @@ export async function logs(targets: readonly string[], options: LogsOptions): Pr
   const history = read();
   show(history.slice(-options.lines));
   if (options.follow !== true) {
-    if (history.length === 0) notice(`No matching log lines in ${stateDir(lab.dir).logsDir}.`);
+    if (damage.all.length > 0) setExitCode(Exit.FAILED);
+    else if (history.length === 0) notice(`No matching log lines in ${stateDir(lab.dir).logsDir}.`);
     return;
   }
   for (;;) {
@@ -43,7 +48,7 @@ export async function logs(targets: readonly string[], options: LogsOptions): Pr
     const all = targets.length === 0 && lab.plan.byHand ? rolesOfPlan(withChangedRoles(lab).plan) : [];
     const added = all.flatMap(({ id }) => (roles.includes(id) ? [] : id));
     roles.push(...added);
-    if (added.length > 0) readers.push(openLogs(lab, { roles: added }));
+    if (added.length > 0) readers.push(openLogs(lab, { roles: added, onDamage }));
     show(read());
   }
 }

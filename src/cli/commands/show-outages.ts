@@ -1,17 +1,18 @@
 /** `halab show --outages [RUN]`: the outages of the lab, or of a recorded run. */
 import { openLiveArena } from '../../arena/live.js';
 import { LabError } from '../../base/errors.js';
+import { damageWarning } from '../../base/file-damage.js';
 import { orElse } from '../../base/or-else.js';
 import { openLab } from '../../cluster/lab.js';
 import { runsDir, type LabPlace } from '../../cluster/state/state-dir.js';
-import { outagesOf } from '../../dashboard/history/outages.js';
-import { isPolled } from '../../dashboard/scene.js';
+import { outageListOf } from '../../dashboard/outage-list.js';
 import { readLabOutages } from '../../dashboard/sources/lab-outages.js';
 import { ReplaySource } from '../../dashboard/sources/replay.js';
 import { outagesHtml } from '../../report/html-outages.js';
 import { outageRecords, outagesText, type OutageList } from '../../report/outages.js';
 import { readRecorded } from '../../report/recorded.js';
-import { print, printJson } from '../../tools/shared/terminal.js';
+import { setExitCode } from '../../tools/shared/embedding.js';
+import { Exit, notice, print, printJson } from '../../tools/shared/terminal.js';
 import { writeOutput } from '../text-output.js';
 
 interface NamedList {
@@ -31,12 +32,7 @@ async function ofRun(place: LabPlace, name: string): Promise<NamedList> {
   const recorded = await readRecorded(runsDir(place), name);
   const source = new ReplaySource(recorded);
   source.seek(Infinity);
-  const scene = source.scene();
-  const { history, nowMs } = scene;
-  return {
-    name: recorded.result.id,
-    list: { outages: outagesOf(history.services, nowMs), nowMs, isPolled: isPolled(scene) },
-  };
+  return { name: recorded.result.id, list: outageListOf(source.scene()) };
 }
 
 export async function showOutages(
@@ -48,6 +44,9 @@ export async function showOutages(
     throw new LabError('USAGE', '--outages takes at most one run', { remedy: 'Show the runs one at a time.' });
   const { name, list } = await (run === undefined ? ofLab(place) : ofRun(place, run));
   if (html !== undefined) await writeOutput(html, outagesHtml(name, list));
-  if (json === true) printJson({ name, keptSinceMs: list.sinceMs ?? null, outages: outageRecords(list) });
+  if (json === true)
+    printJson({ name, keptSinceMs: list.sinceMs ?? null, damage: list.damage ?? [], outages: outageRecords(list) });
   else if (html === undefined) print(outagesText(list));
+  else for (const damage of list.damage ?? []) notice(damageWarning(damage));
+  if (list.damage?.length) setExitCode(Exit.FAILED);
 }

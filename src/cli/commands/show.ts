@@ -62,7 +62,7 @@ export async function show(names: readonly string[], options: ShowOptions): Prom
   if (options.html !== undefined) await writeOutput(options.html, htmlReport(result, entries, notes, state, series));
   if (options.entries === true) for (const entry of entries) print(JSON.stringify(entry, narrowed));
   else if (options.json === true)
-    printJson({ state, notes, ...result, ...(isWatch(result) ? { watched: true } : {}), series });
+    printJson({ state, notes, damage: first.damage, ...result, ...(isWatch(result) ? { watched: true } : {}), series });
   else if (files.length === 0)
     printPage(
       plainReport(result, notes, { style: textStyle(), verbose: options.verbose, state, show: command, series }),

@@ -44,7 +44,7 @@ export function ownedByOldLab(dir: string): readonly string[] | undefined {
     ...labFiles(dir),
     ...matching(logsDir, isLog),
     ...matching(pidsDir, (name) => /\.(pid|gate)(\.birth|\.copied|\.new)?$|^run\.lock/.test(name)),
-    ...matching(eventsDir, (name) => /\.((ndjson|jsonl)(\.1)?|(ndjson|log)\.summary)$/.test(name)),
+    ...matching(eventsDir, (name) => /\.((ndjson|jsonl)(\.1)?|(ndjson|log)\.summary)$|^outages\.cache$/.test(name)),
     ...matching(faultsDir, (name) => name.startsWith('in-force.json')),
     ...(plan?.source.startsWith(drillDir(dir)) === true ? [drillDir(dir)] : []),
     ...(rendered ?? []).map(({ name }) => hostConf(dir, name)),

@@ -2,11 +2,15 @@
  * Reads the end of each role's log and follows it. A log may not exist yet, and may be truncated, rotated or replaced
  * at any time. A poll of an unchanged log costs two stat calls.
  */
-import { statSync } from 'node:fs';
+import { lstatSync, statSync } from 'node:fs';
+import type { OnDamage } from '../../base/file-damage.js';
+import { orElse } from '../../base/or-else.js';
 import type { LogLevel } from '../../host/live/index.js';
 import { LineTail } from '../../host/live/line-tail.js';
+import { rotatedFile } from '../../host/live/rotation.js';
 import { rolesOfPlan, type Lab } from '../plan/plan.js';
-import { logFile } from '../state/state-dir.js';
+import { eventsFile, logFile } from '../state/state-dir.js';
+import { followEventsOfType } from './lab-events.js';
 import { parseLogLine } from './log-lines.js';
 
 export type { LogLevel };
@@ -26,6 +30,7 @@ export interface LogReaderOptions {
   readonly roles?: readonly string[];
   /** How many existing lines of each log the first read returns. The default is 200. */
   readonly lines?: number;
+  readonly onDamage?: OnDamage | undefined;
 }
 
 export interface LogReader {
@@ -33,10 +38,22 @@ export interface LogReader {
   read(): readonly LogLine[];
 }
 
-export function openLogs(lab: Lab, { roles, lines = 200 }: LogReaderOptions = {}): LogReader {
+export function openLogs(lab: Lab, { roles, lines = 200, onDamage }: LogReaderOptions = {}): LogReader {
   const ids = roles ?? rolesOfPlan(lab.plan).map(({ id }) => id);
-  const tails = ids.map((id) => new LogTail(id, logFile(lab.dir, id), lines));
+  if (onDamage !== undefined) reportMissingLogs(lab, ids, onDamage);
+  const tails = ids.map((id) => new LogTail(id, logFile(lab.dir, id), lines, onDamage));
   return { read: () => tails.flatMap((tail) => tail.read()).sort((a, b) => a.wallMs - b.wallMs) };
+}
+
+/** A role's log is created when the role is first launched. */
+export function reportMissingLogs({ dir }: Lab, ids: readonly string[], onDamage: OnDamage): void {
+  const isAbsent = (path: string): boolean => orElse(() => !lstatSync(path, { throwIfNoEntry: false }), false);
+  const absent = ids.filter((id) => [logFile(dir, id), rotatedFile(logFile(dir, id))].every(isAbsent));
+  if (absent.length === 0) return;
+  const launches = followEventsOfType(eventsFile(dir, 'lab'), 'RoleLaunched')();
+  for (const id of absent)
+    if (launches.some((event) => event.type === 'RoleLaunched' && event.target === id))
+      onDamage({ path: logFile(dir, id), kind: 'missing', detail: `missing, although ${id} has been started` });
 }
 
 /** LogTail follows one log file. */
@@ -48,11 +65,11 @@ export class LogTail {
   readonly #tail: LineTail;
   #record: Pick<LogLine, 'wallMs' | 'level'> | undefined;
 
-  constructor(role: string, path: string, lines: number) {
+  constructor(role: string, path: string, lines: number, onDamage?: OnDamage) {
     this.#role = role;
     this.#path = path;
     this.#history = lines;
-    this.#tail = new LineTail(path);
+    this.#tail = new LineTail(path, [], onDamage);
   }
 
   read(): readonly LogLine[] {
@@ -78,7 +95,7 @@ export class LogTail {
         return [record];
       }
       const { wallMs, level } = last;
-      return text.trim() === '' ? [] : [{ role: this.#role, wallMs, level, text, continued: true }];
+      return /^[\s\0]*$/.test(text) ? [] : [{ role: this.#role, wallMs, level, text, continued: true }];
     });
     this.#record = last;
     return lines;

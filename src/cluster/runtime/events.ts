@@ -3,19 +3,19 @@
  * found; a line that is not whole yet waits for its rest. Reading the files is all it does, so it also works on a lab
  * that is down. The events of Apache's daemons come from their logs.
  */
-import { accessSync, constants, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mappedRoles } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
+import type { OnDamage } from '../../base/file-damage.js';
 import { orElse } from '../../base/or-else.js';
-import { diskError, systemCode } from '../../host/live/errors.js';
 import { summarizedEvents } from '../../host/live/event-summary.js';
-import { rotatedFile } from '../../host/live/rotation.js';
+import { unreadable } from '../../host/live/line-tail.js';
 import { storedSummary, summarizeInSteps, type Summarized } from '../../host/live/summary.js';
-import { mapOfPlan, rolesOfPlan, type Lab, type Plan } from '../plan/plan.js';
+import { mapOfPlan, rolesOfPlan, type Plan } from '../plan/plan.js';
 import { type EventReader, followEventFile } from '../process/lab-events.js';
-import { eventsFile, logFile, stateDir } from '../state/state-dir.js';
+import { eventsFile, stateDir } from '../state/state-dir.js';
 import { type EventOrder, eventOrder } from './event-order.js';
 import { runtimeOf } from './select.js';
 
@@ -27,14 +27,21 @@ export interface TailOptions {
   /** How long an event waits for earlier ones of slower writers before it is handed out. */
   readonly settleMs?: number;
   readonly signal?: AbortSignal;
+  readonly onDamage?: OnDamage | undefined;
 }
 
 /** Follows the logs from which events are translated: those of all roles, or of the ones in `ids`. */
-export function followLoggedEvents(dir: string, plan: Plan, ids?: readonly string[], sinceMs?: number): EventReader {
+export function followLoggedEvents(
+  dir: string,
+  plan: Plan,
+  ids?: readonly string[],
+  sinceMs?: number,
+  onDamage?: OnDamage,
+): EventReader {
   const map = mapOfPlan(plan);
   const readers = mappedRoles(map)
     .filter(({ id }) => ids?.includes(id) ?? true)
-    .flatMap((role) => runtimeOf(role).followLog?.(dir, map, role, sinceMs) ?? []);
+    .flatMap((role) => runtimeOf(role).followLog?.(dir, map, role, sinceMs, onDamage) ?? []);
   return () => readers.flatMap((read) => read());
 }
 
@@ -55,6 +62,21 @@ interface EventFilesOptions {
   readonly sinceMs?: number | undefined;
   /** Of a file with a long summary, or a long part without one, only the end is read. */
   readonly skipsBacklog?: boolean;
+  readonly onDamage?: OnDamage | undefined;
+}
+
+/** The event files that a lab has now, in the order of their names. */
+export function eventFilesOf(labDir: string, onDamage?: OnDamage): readonly string[] {
+  const { eventsDir } = stateDir(labDir);
+  try {
+    // For a moment during a rotation, only the rotated file exists.
+    const names = readdirSync(eventsDir).flatMap((name) => /^(.*\.ndjson)(\.1)?$/.exec(name)?.[1] ?? []);
+    return [...new Set(names)].sort().map((name) => join(eventsDir, name));
+  } catch (error) {
+    const damage = unreadable(eventsDir, error);
+    if (damage !== undefined) onDamage?.(damage);
+    return [];
+  }
 }
 
 /** Reading more than this would delay a dashboard's first frame. */
@@ -64,7 +86,6 @@ const [BACKLOG_BYTES, BACKLOG_LINES] = [64 * 1024, 200];
 export class EventFiles {
   readonly #skipped: Summarized[] = [];
   readonly #labDir: string;
-  readonly #dir: string;
   readonly #options: EventFilesOptions;
   #logged: EventReader | undefined;
   readonly #readers = new Map<string, EventReader>();
@@ -73,7 +94,6 @@ export class EventFiles {
 
   constructor(labDir: string, options: EventFilesOptions = {}) {
     this.#labDir = labDir;
-    this.#dir = stateDir(labDir).eventsDir;
     this.#options = options;
   }
 
@@ -101,14 +121,10 @@ export class EventFiles {
   }
 
   #readFiles(): StampedEvent[] {
-    const { sinceMs = 0 } = this.#options;
+    const { sinceMs = 0, onDamage } = this.#options;
     const known = this.#readers.size;
-    for (const name of orElse(() => readdirSync(this.#dir), [])) {
-      // For a moment during a rotation, only the rotated file exists.
-      const current = /^(.*\.ndjson)(\.1)?$/.exec(name)?.[1];
-      if (current !== undefined && !this.#readers.has(current))
-        this.#readers.set(current, this.#follow(join(this.#dir, current)));
-    }
+    for (const path of eventFilesOf(this.#labDir, onDamage))
+      if (!this.#readers.has(path)) this.#readers.set(path, this.#follow(path));
     if (this.#logged === undefined || this.#readers.size > known) this.#readPlan();
     const readers = [...this.#readers].sort(([a], [b]) => (a < b ? -1 : 1));
     const events = [...readers.flatMap(([, read]) => read()), ...(this.#logged?.() ?? [])];
@@ -116,13 +132,13 @@ export class EventFiles {
   }
 
   #follow(path: string): EventReader {
-    const { sinceMs, skipsBacklog = false } = this.#options;
-    const file = summarizedEvents(path);
+    const { sinceMs, skipsBacklog = false, onDamage } = this.#options;
+    const file = summarizedEvents(path, onDamage);
     const { lines, tail } = skipsBacklog ? storedSummary(file) : {};
     if (!lines || !tail || (lines.length <= BACKLOG_LINES && tail.unreadBytes() <= BACKLOG_BYTES))
-      return followEventFile(path, sinceMs);
+      return followEventFile(path, sinceMs, onDamage);
     this.#skipped.push(file);
-    return followEventFile(path, Infinity);
+    return followEventFile(path, Infinity, onDamage);
   }
 
   /** The lab may not have been created yet, and may gain roles. */
@@ -130,27 +146,8 @@ export class EventFiles {
     const plan = storedPlan(this.#labDir);
     if (plan === undefined) return;
     this.#order = eventOrder(rolesOfPlan(plan));
-    this.#logged ??= followLoggedEvents(this.#labDir, plan, undefined, this.#options.sinceMs);
+    this.#logged ??= followLoggedEvents(this.#labDir, plan, undefined, this.#options.sinceMs, this.#options.onDamage);
   }
-}
-
-/** A role that has not started has no file yet, and a rotation can remove one. */
-function unlessMissing<T>(path: string, read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (systemCode(error) === 'ENOENT') return undefined;
-    throw diskError(error, path);
-  }
-}
-
-/** The readers skip a file that they cannot open. This throws LabError `DISK_FAILED` if there is one. */
-export function checkEventsReadable({ dir, plan }: Lab): void {
-  const { eventsDir } = stateDir(dir);
-  const names = unlessMissing(eventsDir, () => readdirSync(eventsDir)) ?? [];
-  const logs = rolesOfPlan(plan).flatMap((role) => (runtimeOf(role).followLog ? logFile(dir, role.id) : []));
-  for (const path of [...names.map((name) => join(eventsDir, name)), ...logs, ...logs.map(rotatedFile)])
-    unlessMissing(path, () => accessSync(path, constants.R_OK));
 }
 
 /** What the files hold now, in time order. */
@@ -160,8 +157,8 @@ export function readEvents(labDir: string, sinceMs = 0): StampedEvent[] {
 
 /** What the files hold, then what is added, until the signal is aborted. */
 export async function* tailEvents(labDir: string, options: TailOptions = {}): AsyncGenerator<StampedEvent, void, void> {
-  const { sinceMs, pollMs = 100, settleMs = 50, signal } = options;
-  const files = new EventFiles(labDir, { sinceMs });
+  const { sinceMs, pollMs = 100, settleMs = 50, signal, onDamage } = options;
+  const files = new EventFiles(labDir, { sinceMs, onDamage });
   let waiting: StampedEvent[] = [];
   while (signal?.aborted !== true) {
     // Before the reading, however long that takes: what was written by then is in whichever file is read first.

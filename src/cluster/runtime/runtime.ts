@@ -4,6 +4,7 @@
  */
 import type { ClusterMap, MappedRole } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
+import type { OnDamage } from '../../base/file-damage.js';
 import type { CommandLine } from '../../config/hadoop/load.js';
 import type { Host } from '../../host/host.js';
 import type { RoleState } from '../../observe/cluster-state.js';
@@ -44,7 +45,13 @@ export interface Runtime extends RuntimeTraits {
   /** Absent if it has only one release, so that its roles cannot be upgraded. */
   readonly releases?: Releases;
   /** Follows the events that the role does not write to its event file. Each call returns the new ones. */
-  followLog?(labDir: string, map: ClusterMap, role: MappedRole, sinceMs?: number): () => readonly StampedEvent[];
+  followLog?(
+    labDir: string,
+    map: ClusterMap,
+    role: MappedRole,
+    sinceMs?: number,
+    onDamage?: OnDamage,
+  ): () => readonly StampedEvent[];
   /** Called when the role's process has exited after SIGTERM (`isOrderly`) or SIGKILL. */
   afterStop?(lab: Lab, role: PlannedRole, stopped: { readonly pid: number; readonly isOrderly: boolean }): void;
   /** Ends what ran only for these roles, whose start has failed and which have been stopped. */

@@ -5,9 +5,10 @@
 import { appendFileSync } from 'node:fs';
 import { isFaultType } from '../../base/fault-kinds/kinds.js';
 import type { FaultInForce } from '../../base/fault.js';
+import type { OnDamage } from '../../base/file-damage.js';
 import { isLabBoundary, LAB_BOUNDARIES } from '../../base/lab-boundary.js';
 import { orElse } from '../../base/or-else.js';
-import { LineTail } from '../../host/live/line-tail.js';
+import { RecordTail } from '../../host/live/record-tail.js';
 import { rotateIfFull } from '../../host/live/rotation.js';
 
 import { faultHistoryFile } from './state-dir.js';
@@ -56,9 +57,9 @@ export function recordLabBoundary(lab: Lab, command: keyof typeof LAB_BOUNDARIES
   append(lab, [{ kind: 'action', text: LAB_BOUNDARIES[command], targets: [], wallMs: Date.now(), role: 'lab' }]);
 }
 
-function parseRecord(line: string): FaultRecord | undefined {
-  const record = orElse(() => JSON.parse(line) as FaultRecord | null, null);
-  if (typeof record?.wallMs !== 'number') return undefined;
+function faultRecordOf(value: object): FaultRecord | undefined {
+  const record = value as FaultRecord;
+  if (typeof record.wallMs !== 'number') return undefined;
   return (record.kind === 'fault' ? isFaultType(record.fault?.fault?.type) : isLabBoundary(record))
     ? record
     : undefined;
@@ -66,24 +67,25 @@ function parseRecord(line: string): FaultRecord | undefined {
 
 /** FaultHistory reports the beginning and the end of each fault once, also of one that ends by itself. */
 export class FaultHistory {
-  readonly #tail: LineTail;
+  readonly #tail: RecordTail<FaultRecord>;
   #isAtStart: boolean;
   #open: readonly FaultInForce[] = [];
   #inForce: readonly FaultInForce[] = [];
 
-  constructor({ dir }: Lab, from: 'all' | 'recent') {
-    this.#tail = new LineTail(faultHistoryFile(dir));
+  constructor({ dir }: Lab, from: 'all' | 'recent', onDamage?: OnDamage) {
+    this.#tail = new RecordTail(faultHistoryFile(dir), faultRecordOf, onDamage);
     this.#isAtStart = from === 'recent';
   }
 
   /** `inForce` was read just before. It adds the faults that have no record, such as those of an earlier release. */
   read(inForce: readonly FaultInForce[]): readonly FaultRecord[] {
-    const lines = this.#isAtStart ? this.#tail.readLast(({ length }) => length >= RECENT_LINES) : this.#tail.read();
+    const tail = this.#tail.lines;
+    const lines = this.#isAtStart ? tail.readLast(({ length }) => length >= RECENT_LINES) : tail.read();
     this.#isAtStart = false;
     const nowMs = Date.now();
     const records = [
       ...missingFrom(this.#inForce, inForce).map((fault) => change('begun', fault, fault.sinceMs)),
-      ...lines.flatMap((line) => parseRecord(line) ?? []),
+      ...this.#tail.recordsIn(lines),
       ...missingFrom(inForce, this.#inForce).map((fault) => change('ended', fault, nowMs)),
     ].sort((a, b) => a.wallMs - b.wallMs);
     this.#inForce = inForce;

@@ -164,6 +164,8 @@ export const containerFile = (dir: string, name: string, part: 'state' | 'networ
 export const runLockFile = (dir: string): string => join(dir, NAMES.pids, 'run.lock');
 /** What is broken on purpose (base/fault-file.ts). */
 export const faultHistoryFile = (dir: string): string => join(dir, NAMES.events, 'faults.jsonl');
+export const outageLogFile = (dir: string): string => join(dir, NAMES.events, 'outages.jsonl');
+export const outageCacheFile = (dir: string): string => join(dir, NAMES.events, 'outages.cache');
 export const faultsFile = (dir: string): string => join(dir, NAMES.faults, 'in-force.json');
 /** Present if other accounts may connect to the lab's ports (other-users.ts). */
 export const otherUsersFile = (dir: string): string => join(dir, NAMES.pids, '.allow-other-users');

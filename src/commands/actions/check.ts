@@ -1,8 +1,10 @@
 /** `halab check`: prints the readiness verdict and exits as a monitoring plugin does. */
 import { timeLimitMs } from '../../base/duration.js';
+import { damageWarning } from '../../base/file-damage.js';
 import { notTestedLines, stubGaps, type NotTested, type StubGaps } from '../../base/not-tested.js';
 import { CONFIGURED_KINDS } from '../../base/user-script.js';
 import type { ReleaseBugs } from '../../bugs/release-bugs.js';
+import type { LabStatus } from '../../cluster/status.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import { groupFindings, type FindingGroup } from '../../readiness/groups.js';
 import { prometheusText } from '../../readiness/prometheus.js';
@@ -51,7 +53,8 @@ export interface Checked extends ReadinessSource {
 /** Known bugs are reported beside the verdict, and are no part of it. */
 type CheckResult = Readiness &
   StubGaps &
-  Pick<ClusterState, 'differingHosts' | 'differingSettings' | 'setupProblems' | 'isByHand'> & {
+  Pick<ClusterState, 'differingHosts' | 'differingSettings' | 'setupProblems' | 'isByHand'> &
+  Pick<LabStatus, 'damage'> & {
     readonly knownBugs?: readonly ReleaseBugs[];
   };
 
@@ -86,7 +89,7 @@ export async function runCheck(
     const limitMs = options.wait === undefined || options.wait === '0' ? 0 : timeLimitMs(options.wait, '--wait', 's');
     const checked = await open();
     const { clock, pollMs } = checked;
-    let state: ClusterState | undefined;
+    let state: (ClusterState & Pick<LabStatus, 'damage'>) | undefined;
     const observe = async (): Promise<ClusterState> => {
       state = await checked.observe();
       return state;
@@ -103,13 +106,15 @@ export async function runCheck(
       },
     };
     const assessed = await waitForReadiness(source, wait).then(withBugs).finally(checked.close);
-    const { differingHosts, differingSettings, setupProblems, isByHand } = state ?? {};
+    const { differingHosts, differingSettings, setupProblems, isByHand, damage } = state ?? {};
+    for (const each of damage ?? []) context.notice(damageWarning(each));
     const readiness = {
       ...assessed,
       ...(differingHosts && { differingHosts }),
       ...(differingSettings && { differingSettings }),
       ...(setupProblems && { setupProblems }),
       ...(isByHand && { isByHand }),
+      ...(damage && { damage }),
       ...stubGaps((await checked.stubbedScripts?.()) ?? []),
     };
     const review = options.prometheus === true && options.json !== true ? undefined : await checked.reviewFiles?.();

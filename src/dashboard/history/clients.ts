@@ -8,44 +8,32 @@ import type { Tally } from './load.js';
 export interface Acks {
   readonly firstMs: number;
   readonly lastMs: number;
-  /** The latest long waits. The old active may end one, if its fault heals during the failover. */
-  readonly stalls: readonly { readonly endedMs: number; readonly ms: number }[];
 }
 
 export interface Service {
+  /** The nameservice. */
+  readonly name: string;
   readonly account: Account;
   readonly outages: Outages;
   /** Those of the current writer. */
   readonly acks?: Acks | undefined;
-  /** The longest wait for a write during `account.last`. It applies only if that has a `servedMs`. */
-  readonly waitedMs?: number;
 }
 
 /** Clients that have had no answer for this long count as waiting. */
 const STALLED_MS = 500;
-/** A shorter wait is the ordinary time of a write. */
-const SLOW_MS = 50;
-const KEPT_STALLS = 32;
 
 export function withAcks(service: Service, { fromMs, toMs }: Tally, operation: OperationFact | undefined): Service {
   if (isFromMemory(service.outages, service.account, fromMs, operation?.by)) return service;
-  const { account: before, acks = { firstMs: fromMs, lastMs: fromMs, stalls: [] } } = service;
+  const { account: before, acks = { firstMs: fromMs, lastMs: fromMs } } = service;
   const ms = Math.min(fromMs - acks.lastMs, operation?.tookMs || Infinity);
-  const stalls = ms > SLOW_MS ? [...acks.stalls, { endedMs: fromMs, ms }].slice(-KEPT_STALLS) : acks.stalls;
   const outages = service.acks ? withWriterGap(service.outages, before, fromMs - ms, fromMs) : service.outages;
-  const next = { ...service, outages, acks: { ...acks, lastMs: toMs, stalls } };
+  const next = { ...service, outages, acks: { ...acks, lastMs: toMs } };
   const { last } = before;
   // A writer that started after the promotion says nothing about the failover.
   if (last === undefined || acks.firstMs >= last.promotedMs) return next;
   const account = foldWrite(before, operation?.by, fromMs);
   if (account.last?.servedMs === last.servedMs) return next;
-  const during = stalls.filter(({ endedMs }) => endedMs > last.beganMs);
-  return {
-    ...next,
-    account,
-    outages: withServed(outages, account),
-    waitedMs: Math.max(ms, ...during.map((stall) => stall.ms)),
-  };
+  return { ...next, account, outages: withServed(outages, account) };
 }
 
 /** How long the writer has been waiting in a failover that began at `beganMs`. Undefined if it is not waiting. */

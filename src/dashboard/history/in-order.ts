@@ -4,6 +4,7 @@
  */
 import { foldEntry, foldObservation, type Observation } from '../../account/account.js';
 import { foldOutages } from '../../account/outages.js';
+import type { Account } from '../../account/state.js';
 import type { Entry, OperationFact } from '../../recorder/entry.js';
 import { withAcks, type Service } from './clients.js';
 import type { Tally } from './load.js';
@@ -31,8 +32,14 @@ export function foldInput(service: Service, input: Input): Service {
   if (input.kind === 'acks') return withAcks(service, input.tally, input.operation);
   const { account: before } = service;
   const account = input.kind === 'probe' ? foldObservation(before, input.state) : foldEntry(before, input);
-  return { ...service, account, outages: foldOutages(service.outages, before, account, input.wallMs) };
+  return withAccount(service, account, input.wallMs);
 }
+
+/** `account` is what the entry at `atMs` has made of the service's. */
+export const withAccount = (service: Service, account: Account, atMs: number): Service =>
+  account === service.account
+    ? service
+    : { ...service, account, outages: foldOutages(service.outages, service.account, account, atMs) };
 
 function append({ recent = [], ...before }: OrderedService, input: Input): OrderedService {
   const kept = recent.slice(-KEPT_INPUTS).filter((each) => each.input.wallMs > input.wallMs - LATE_MS);

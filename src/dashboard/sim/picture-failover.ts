@@ -12,6 +12,7 @@ import type { Fault } from '../../base/fault.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import type { FindingId, ReadinessFinding } from '../../readiness/readiness.js';
 import type { Service } from '../history/clients.js';
+import { waitedMsOf } from '../history/outages.js';
 import { servingOf } from '../history/service.js';
 import { roleIn } from '../history/status.js';
 import { outlookOf, type Outlook } from '../outlook.js';
@@ -135,7 +136,8 @@ function waitPictureOf({ timers }: Account, full: Wait, nowMs: number): PictureW
   };
 }
 
-function takeoverOf(scene: Scene, { account, waitedMs }: Service, subject: Subject): PictureTakeover | undefined {
+function takeoverOf(scene: Scene, service: Service, subject: Subject): PictureTakeover | undefined {
+  const { account } = service;
   const { history, nowMs } = scene;
   if (subject.kind === 'running') {
     const { progress } = subject;
@@ -155,7 +157,7 @@ function takeoverOf(scene: Scene, { account, waitedMs }: Service, subject: Subje
   if (last?.from === undefined) return undefined;
   return {
     ...described(account, last, 'finished', last.repairWaits),
-    waitedMs: last.servedMs === undefined ? undefined : waitedMs,
+    waitedMs: last.servedMs === undefined ? undefined : waitedMsOf(service),
   };
 }
 

@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import type { LiveArena } from '../../arena/live.js';
 import { isProgressEvent, type StampedEvent } from '../../base/events.js';
 import type { FaultInForce } from '../../base/fault.js';
+import type { OnDamage } from '../../base/file-damage.js';
 import { orElse } from '../../base/or-else.js';
 import { FaultHistory } from '../../cluster/state/fault-history.js';
 import { rolesOfPlan } from '../../cluster/plan/plan.js';
@@ -28,16 +29,18 @@ export class LabEntries {
   readonly #arena: LiveArena;
   readonly #events: EventFiles;
   readonly #history: FaultHistory;
+  readonly #onDamage: OnDamage | undefined;
   #faults: readonly FaultInForce[] = [];
   #mayThin: boolean;
   #isThinned = false;
 
   /** With `skipsBacklog`, the first read of a lab with many events returns only enough to show the roles' states. */
-  constructor(arena: LiveArena, skipsBacklog = false) {
+  constructor(arena: LiveArena, skipsBacklog = false, onDamage?: OnDamage) {
+    this.#onDamage = onDamage;
     this.#arena = arena;
-    this.#events = new EventFiles(arena.lab.dir, { skipsBacklog });
+    this.#events = new EventFiles(arena.lab.dir, { skipsBacklog, onDamage });
     this.#mayThin = skipsBacklog;
-    this.#history = new FaultHistory(arena.lab, 'recent');
+    this.#history = new FaultHistory(arena.lab, 'recent', onDamage);
   }
 
   get isPartial(): boolean {
@@ -47,7 +50,7 @@ export class LabEntries {
   /** Summarizes the files that were skipped, and returns entries that start again from the beginning. */
   async completed(signal: AbortSignal): Promise<LabEntries> {
     await this.#events.summarizeSkipped(signal).catch(() => {});
-    return new LabEntries(this.#arena);
+    return new LabEntries(this.#arena, false, this.#onDamage);
   }
 
   /** Returns how to stop. Where the file system reports no changes, the caller's polling still finds them. */

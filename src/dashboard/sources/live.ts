@@ -3,6 +3,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { openLiveArena, type LiveArena } from '../../arena/live.js';
 import { watchSignals, type SignalWatch } from '../../arena/signal-watch.js';
 import { messageOf } from '../../base/errors.js';
+import { DamageList, damageText } from '../../base/file-damage.js';
+import type { ObservedOutage } from '../../base/observed-outage.js';
 import type { Inspection } from '../../cluster/inspect/inspection.js';
 import type { Inspector } from '../../cluster/inspect/inspector.js';
 import { withChangedRoles, type Lab } from '../../cluster/lab.js';
@@ -18,6 +20,7 @@ import { withNewLines } from '../history/logs.js';
 import { emptyStatus } from '../history/status.js';
 import type { Scene, Suspension } from '../scene.js';
 import type { ViewName } from '../state.js';
+import { KeptOutages } from './kept-outages.js';
 import { LabEntries } from './lab-entries.js';
 import { SUBJECTS, type Source } from './source.js';
 
@@ -64,6 +67,13 @@ export class LiveSource implements Source {
   #isSuspended = false;
   #suspensions: readonly Suspension[] = [];
   #earlier: NonNullable<Scene['earlier']> = { untilMs: Date.now() };
+  readonly #kept: KeptOutages;
+  #observed: readonly ObservedOutage[] = [];
+  /** The overview shows damage among its events. */
+  readonly #damage = new DamageList((damage) =>
+    this.#unfolded.push({ kind: 'log', level: 'warn', text: damageText(damage), role: 'lab', wallMs: Date.now() }),
+  );
+  readonly #logDamage = new DamageList();
   #readingEarlier: Promise<void> | undefined;
   #onChange = (): void => {};
   #unwatch = (): void => {};
@@ -76,7 +86,8 @@ export class LiveSource implements Source {
     this.dir = lab.dir;
     this.#lab = lab;
     this.#runsDirs = runsDirs;
-    this.#entries = new LabEntries(this.#arena, true);
+    this.#kept = new KeptOutages(lab, this.#earlier.untilMs, this.#damage.report);
+    this.#entries = new LabEntries(this.#arena, true, this.#damage.report);
     this.#blank = blankHistory(this.#arena);
     this.#history = this.#blank;
     this.#readFirst();
@@ -124,7 +135,7 @@ export class LiveSource implements Source {
     const [arena, inspector] = [this.#arena, this.#inspector];
     this.#lab = lab;
     this.#arena = openLiveArena(lab, { polls: true });
-    this.#entries = new LabEntries(this.#arena, true);
+    this.#entries = new LabEntries(this.#arena, true, this.#damage.report);
     this.#blank = blankHistory(this.#arena);
     this.#history = this.#blank;
     this.#readFirst();
@@ -169,6 +180,7 @@ export class LiveSource implements Source {
     const oldestMs = probed.probedAt - Math.max(0, ...rolesOf(probed).map(({ uptimeMs = 0 }) => uptimeMs));
     const startedAt = probed.startedAt && Math.max(probed.startedAt, oldestMs);
     this.#history = foldProbe(this.#history, { ...probed, profile, startedAt }, this.#sinceProbe);
+    this.#kept.keep(this.#history);
     if (this.#entries.isPartial) await this.#completeHistory();
   }
 
@@ -194,13 +206,16 @@ export class LiveSource implements Source {
     if (isNewView) this.#inspect();
     if (this.#unfolded.length > 0) this.#read();
     if (view === 'Logs') {
-      this.#logReader ??= openLogs(this.#lab);
+      this.#logReader ??= openLogs(this.#lab, { onDamage: this.#logDamage.report });
       this.#logs = withNewLines(this.#logs, this.#logReader.read());
     }
     if (view === 'Outages') this.#readingEarlier ??= this.#readEarlier();
     return {
       history: this.#history,
       earlier: this.#earlier,
+      observed: this.#observed,
+      damage: this.#damage.all,
+      logDamage: this.#logDamage.all,
       nowMs: Date.now(),
       drill: this.#drill,
       writer: this.#writer && { lost: this.#writer.lost },
@@ -278,6 +293,7 @@ export class LiveSource implements Source {
     this.#readTimer = undefined;
     // A probe that is under way could otherwise open a connection after the close.
     await Promise.all([this.#probing, this.#inspecting]);
+    this.#kept.keep(this.#history);
     this.#signals?.close();
     this.#signals = undefined;
     await Promise.all([this.#arena.close(), this.#inspector?.then((each) => each.close())]);
@@ -285,6 +301,7 @@ export class LiveSource implements Source {
 
   #read(): void {
     const read = this.#entries.read();
+    this.#observed = this.#kept.read();
     for (const entry of read)
       if (entry.kind === 'event') this.#signals?.before({ ...entry.event, role: entry.role, wallMs: entry.wallMs });
     const entries = [...read, ...this.#unfolded].sort((a, b) => a.wallMs - b.wallMs);

@@ -1,5 +1,6 @@
 /** A recording as a source: the scene at any moment of the run, played forwards or stepped backwards. */
 import type { ClusterMap } from '../../base/cluster-map.js';
+import type { FileDamage } from '../../base/file-damage.js';
 import { partitionPoint } from '../../base/partition-point.js';
 import { zxidText } from '../../base/zxid.js';
 import type { Entry } from '../../recorder/entry.js';
@@ -8,6 +9,7 @@ import type { RunResult } from '../../report/result.js';
 import { type DrillView, stepsOf } from '../drill-view.js';
 import { isMajor } from '../history/feed.js';
 import { newHistory } from '../history/history.js';
+import type { ServiceObservation } from '../history/outages.js';
 import { emptyStatus } from '../history/status.js';
 import type { Scene } from '../scene.js';
 import type { Play } from '../state.js';
@@ -23,9 +25,10 @@ export interface Recorded {
   readonly state?: string;
   readonly result: RunResult;
   readonly entries: readonly Entry[];
+  readonly damage?: readonly FileDamage[];
 }
 
-function mapOf({ drill, hosts }: RunResult, entries: readonly Entry[]): ClusterMap {
+function mapOf({ drill, hosts, outages }: RunResult, entries: readonly Entry[]): ClusterMap {
   const [journal = ''] = entries.flatMap((entry) =>
     entry.kind === 'event' && 'journal' in entry.event ? entry.event.journal : [],
   );
@@ -40,7 +43,16 @@ function mapOf({ drill, hosts }: RunResult, entries: readonly Entry[]): ClusterM
   const automaticFailover = entries.some(
     (entry) => entry.role.includes('zkfc') && (entry.kind !== 'state' || entry.state !== 'stopped'),
   );
-  return { name: drill, nameservice: journal, journal, electionZnode: '', automaticFailover, hosts: mapped };
+  const nameservice = outages?.[0]?.nameservice ?? journal;
+  return { name: drill, nameservice, journal, electionZnode: '', automaticFailover, hosts: mapped };
+}
+
+/** An older recording has stored only its longest outage, and no cause. */
+function observedIn({ outages, client, startedAtMs }: RunResult, nameservice: string): readonly ServiceObservation[] {
+  if (outages !== undefined || client === undefined) return outages ?? [];
+  if (client.outageOpen === true || (client.zooKeeper !== undefined && client.hdfs === undefined)) return [];
+  const startMs = startedAtMs + client.longestOutageAtMs;
+  return [{ nameservice, startMs, durationMs: client.longestOutageMs, durationFrom: 'writer', isOver: true }];
 }
 
 /** A recording does not name the first lock's session. It is the last one that ended before the lock was next taken. */
@@ -68,6 +80,8 @@ export class ReplaySource implements Source {
   readonly #entries: readonly Entry[];
   readonly #steps: readonly Extract<Entry, { kind: 'step' }>[];
   readonly #logs: readonly Extract<Entry, { kind: 'log' }>[];
+  readonly #observed: readonly ServiceObservation[];
+  readonly #damage: readonly FileDamage[];
   readonly #fromMs: number;
   /** The first moment at which the roles' states are known. */
   readonly #firstMs: number;
@@ -78,7 +92,7 @@ export class ReplaySource implements Source {
   /** The real time at which `#atMs` was reached; undefined while paused. */
   #playingSinceMs: number | undefined;
 
-  constructor({ result, entries, state }: Recorded, speed = 1) {
+  constructor({ result, entries, state, damage = [] }: Recorded, speed = 1) {
     const { drill: name, profile, startedAtMs, durationMs } = result;
     this.#result = result;
     this.#verdict = verdictWord(result, state) === 'unfinished' ? 'gone' : result.verdict;
@@ -91,6 +105,8 @@ export class ReplaySource implements Source {
     this.#toMs = Math.max(entries.at(-1)?.wallMs ?? 0, startedAtMs + durationMs);
     this.#speed = speed;
     const map = mapOf(result, entries);
+    this.#observed = observedIn(result, map.nameservice);
+    this.#damage = damage;
     const leastMs = (this.#toMs - startedAtMs) / LANE_COLUMNS;
     const stepMs = LANE_STEPS_MS.find((each) => each >= leastMs) ?? Math.ceil(leastMs / 60_000) * 60_000;
     const empty = newHistory(map, emptyStatus(map, { name, dir: '', startedAt: startedAtMs, profile }), stepMs, true);
@@ -143,6 +159,8 @@ export class ReplaySource implements Source {
     return {
       history: this.#checkpoints.after(countUntil(this.#entries, nowMs)),
       nowMs,
+      observed: this.#observed.filter(({ startMs, durationMs }) => Math.min(startMs + durationMs, this.#toMs) <= nowMs),
+      damage: this.#damage,
       replay: {
         run,
         fromMs: this.#fromMs,

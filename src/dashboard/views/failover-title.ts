@@ -1,11 +1,11 @@
 /** The heading of a running, stalled or finished failover: who, for how long, and why. */
 import type { FailoverTimes } from '../../account/failover.js';
-import { lengthOf } from '../../account/outage.js';
+import { lengthOf, type Outage } from '../../account/outage.js';
 import { frozenActiveOf, type Progress } from '../../account/progress.js';
 import { timesOf, type Promoted } from '../../account/takeover.js';
 import { durationText } from '../../base/duration.js';
 import { waitingMs, type Service } from '../history/clients.js';
-import { outageOfLast } from '../history/outages.js';
+import { outageOfLast, waitedMsOf } from '../history/outages.js';
 import { roleIn } from '../history/status.js';
 import type { Outlook } from '../outlook.js';
 import { agoText } from '../protocol/format.js';
@@ -86,29 +86,23 @@ export function finishedTimes(scene: Scene, last: Promoted): FailoverTimes {
 /** An outage differs from its failover by more if the old active kept serving, or the new one did not begin to. */
 const DIFFERENT_MS = 1000;
 
-function estimateText(scene: Scene, service: Service, last: Promoted): string | undefined {
-  const outage = outageOfLast(service);
-  if (outage === undefined || isPolled(scene)) return undefined;
-  const ms = lengthOf(outage, scene.nowMs);
-  return Math.abs(ms - timesOf(last).totalMs) < DIFFERENT_MS ? undefined : `outage ${durationText(ms)}, from events`;
-}
-
-function writerText(scene: Scene, service: Service, last: Promoted): string | undefined {
-  if (last.servedMs === undefined) {
-    const ms =
-      (service.acks?.lastMs ?? 0) > last.promotedMs ? undefined : waitingMs(service, last.beganMs, scene.nowMs);
-    return ms === undefined ? estimateText(scene, service, last) : `writer waiting ${durationText(ms, 0)}`;
-  }
-  const { longestOutageAtMs = -1, longestOutageMs = 0, outageOpen = false } = scene.replay?.client ?? {};
-  const isLongest = !outageOpen && isPromotedWithin(scene, last, longestOutageAtMs, longestOutageMs);
-  return `writer waited ${durationText(isLongest ? longestOutageMs : (service.waitedMs ?? 0))}`;
+function writerText(scene: Scene, service: Service, last: Promoted, outage: Outage | undefined): string | undefined {
+  const isWaiting = last.servedMs === undefined && (service.acks?.lastMs ?? 0) <= last.promotedMs;
+  const soFarMs = isWaiting ? waitingMs(service, last.beganMs, scene.nowMs) : undefined;
+  if (soFarMs !== undefined && outage?.measured === undefined) return `writer waiting ${durationText(soFarMs, 0)}`;
+  const waitedMs = waitedMsOf(service, scene.observed);
+  if (waitedMs !== undefined) return `writer waited ${durationText(waitedMs)}`;
+  const ms = outage && lengthOf(outage, scene.nowMs);
+  if (ms === undefined || isPolled(scene) || Math.abs(ms - timesOf(last).totalMs) < DIFFERENT_MS) return undefined;
+  return `outage ${durationText(ms)}, from events`;
 }
 
 export function finishedTitle(scene: Scene, service: Service, last: Promoted): Title {
-  const { from, to, cause } = last;
+  const outage = outageOfLast(service, scene.observed);
+  const { from, to, cause } = outage?.takeovers.at(-1) ?? last;
   const { totalMs } = finishedTimes(scene, last);
   const polled = totalMs === 0 ? 'between two polls' : `about ${durationText(totalMs, 0)}`;
-  const writer = writerText(scene, service, last);
+  const writer = writerText(scene, service, last, outage);
   return {
     heading: [
       span(to === from ? `${from} became active again` : `Failover ${from} → ${to}`, 'good'),

@@ -10,16 +10,16 @@ import {
   holdupSentences,
   lengthText,
   listNotes,
-  NO_OUTAGE,
+  noOutageText,
   startText,
   transitionText,
   type ListedOutage,
   type OutageList,
 } from '../../report/outages.js';
-import { outagesOf } from '../history/outages.js';
+import { outageListOf } from '../outage-list.js';
 import { countText } from '../protocol/format.js';
 import { cut, detailPage, heading, note } from '../protocol/layout.js';
-import { isPolled, type Scene } from '../scene.js';
+import type { Scene } from '../scene.js';
 import { cell, span, textWidth, wrap, type Line } from '../text.js';
 import { fitItems } from './panel-items.js';
 import { finishedStages, operatorItems, phaseItems } from './phases.js';
@@ -27,31 +27,24 @@ import type { ViewRow } from './view.js';
 
 const LENGTH_WIDTH = 13;
 
-/** The history has complete events only from the dashboard's start on. A live source reads the earlier ones apart. */
-function listOf(scene: Scene): OutageList {
-  const { history, nowMs, earlier } = scene;
-  const isEarlier = ({ outage }: ListedOutage): boolean =>
-    (outage.endedMs ?? Infinity) <= (earlier?.untilMs ?? -Infinity);
-  const own = outagesOf(history.services, nowMs).filter((each) => !isEarlier(each));
-  const outages = [...(earlier?.list?.outages.filter(isEarlier) ?? []), ...own];
-  return { outages, nowMs, isPolled: isPolled(scene), sinceMs: earlier?.list?.sinceMs };
-}
+/** Formatting thousands of rows for every frame would keep a core busy. */
+const drawn = new WeakMap<Outage, { readonly layout: string; readonly id: string; readonly line: Line }>();
 
 export function outagesView(scene: Scene, width: number): readonly ViewRow[] {
   const { earlier } = scene;
   if (earlier !== undefined && (earlier.list ?? earlier.error) === undefined)
     return note(width, "Reading the lab's events…");
-  const list = listOf(scene);
+  const list = outageListOf(scene);
   const unread = earlier?.error === undefined ? [] : [`Earlier outages are unknown: ${earlier.error}`];
   const notes = [...unread, ...listNotes(list)].flatMap((text) => note(width, text));
   const [first] = list.outages;
-  if (first === undefined) return [...(unread.length > 0 ? [] : note(width, NO_OUTAGE, 'plain')), ...notes];
+  if (first === undefined) return [...(unread.length > 0 ? [] : note(width, noOutageText(list), 'plain')), ...notes];
   const { services } = scene.history;
   const isToday = startText(startOf(first.outage)).startsWith(startText(list.nowMs).slice(0, 10));
   const timeOf = (outage: Outage): string => startText(startOf(outage)).slice(isToday ? 11 : 5);
   const changeOf = ({ nameservice, outage }: ListedOutage): string =>
     `${services.size > 1 ? `${nameservice}: ` : ''}${transitionText(outage)}`;
-  const changeWidth = Math.max(11, ...new Set(list.outages.map((each) => textWidth(changeOf(each))))) + 2;
+  const changeWidth = Math.max(11, ...[...new Set(list.outages.map(changeOf))].map(textWidth)) + 2;
   const columns = (
     start: string,
     length: string,
@@ -66,23 +59,19 @@ export function outagesView(scene: Scene, width: number): readonly ViewRow[] {
     span(causes, style === 'dim' ? style : 'plain'),
   ];
   const totalMs = list.outages.reduce((sum, { outage }) => sum + lengthOf(outage, list.nowMs), 0);
+  const layout = [width, changeWidth, isToday].join();
   const rows = list.outages.toReversed().map((each): ViewRow => {
     const { nameservice, outage } = each;
-    const style = outage.endedMs === undefined ? 'bad' : 'plain';
-    return {
-      id: `${nameservice} ${outage.beganMs}`,
-      line: cut(
-        columns(
-          timeOf(outage),
-          lengthText(outage, list),
-          changeOf(each),
-          [...causesOf(outage), ...failoverNotes(outage)].join('; '),
-          style,
-        ),
-        width,
-      ),
-      details: () => outagePage(scene, list, each, services.get(nameservice)?.account, width),
-    };
+    let row = drawn.get(outage);
+    if (row?.layout !== layout) {
+      const style = outage.endedMs === undefined ? 'bad' : 'plain';
+      const causes = [...causesOf(outage), ...failoverNotes(outage)].join('; ');
+      const line = cut(columns(timeOf(outage), lengthText(outage, list), changeOf(each), causes, style), width);
+      row = { layout, id: `${nameservice} ${outage.beganMs}`, line };
+      if (outage.endedMs !== undefined) drawn.set(outage, row);
+    }
+    const details = (): readonly Line[] => outagePage(scene, list, each, services.get(nameservice)?.account, width);
+    return { id: row.id, line: row.line, details };
   });
   return [
     heading(

@@ -145,8 +145,8 @@ function finishedPanel(
 ): ServicePanel {
   const { account } = service;
   const { heading, writer, cause } = finishedTitle(scene, service, last);
-  const outage = outageOfLast(service);
-  const holdups = outage === undefined ? [] : furtherSentences(outage, last.cause.text);
+  const outage = outageOfLast(service, scene.observed);
+  const holdups = outage === undefined ? [] : furtherSentences(outage, (outage.takeovers.at(-1) ?? last).cause.text);
   const repairMs = repairMsIn(last.repairWaits, last.beganMs, last.ledger.beganMs);
   const old = rolesOfKind(scene.history.status, 'namenode', name).filter(({ id }) => id === last.from);
   return {

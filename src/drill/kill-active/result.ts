@@ -1,6 +1,7 @@
 /** The result of `kill-active` as plain data, for `--json` and the API. */
 import type { Failover, FailoverTimes } from '../../account/failover.js';
 import type { StubGaps } from '../../base/not-tested.js';
+import type { ObservedOutage } from '../../base/observed-outage.js';
 import type { RehearsalGaps } from '../../report/not-rehearsed.js';
 import type { RunResult, TestedCommand } from '../../report/result.js';
 import type { ReplacedKeys } from '../../base/replaced-keys.js';
@@ -17,6 +18,8 @@ export interface RoundResult extends StubGaps {
   readonly failedOver: boolean;
   /** The longest time without a durable HDFS write. With `outageOpen`, a lower bound. */
   readonly outageMs: number;
+  /** Each outage of the round with its cause, as `halab show --outages` lists it. */
+  readonly outages: readonly ObservedOutage[];
   /** The longest time in which ZooKeeper acknowledged no write to a client of its own. */
   readonly zooKeeperOutageMs: number;
   readonly times: FailoverTimes | undefined;

@@ -192,6 +192,7 @@ function resultOf(run: RunResult, client: ClientView, plan: RoundPlan, superviso
     to: failover?.to ?? plan.active,
     failedOver: failover !== undefined && failover.to !== plan.active,
     outageMs: client.longestOutageMs,
+    outages: run.outages ?? [],
     zooKeeperOutageMs: client.ensembleOutageMs ?? 0,
     times: failover?.times,
     acknowledged: client.acknowledged,

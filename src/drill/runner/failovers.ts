@@ -7,15 +7,19 @@ import { failoverOf } from '../../account/takeover.js';
 import type { Arena } from '../../arena/arena.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
 import type { FaultInForce, Party } from '../../base/fault.js';
+import type { ObservedOutage } from '../../base/observed-outage.js';
 import { isInTicks, SESSION_TIMEOUT } from '../../base/timer-keys.js';
 import { OVERLAYS } from '../../config/profile.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import { explain } from '../../report/explain.js';
+import { CALM_MS } from '../../report/outcome.js';
 import type { ClientView, RunResult } from '../../report/result.js';
 import type { Acknowledged } from '../../workload/writer.js';
 import type { Drill } from '../file/drill.js';
+import { outagesOfRun } from './outages.js';
 import type { Story } from './story.js';
 import { unknownPhases } from './unobservable.js';
+import type { Gap } from './workload.js';
 
 interface RunEnd {
   readonly before: ClusterState | undefined;
@@ -23,6 +27,16 @@ interface RunEnd {
   readonly runMs: number;
   readonly acknowledged: readonly Acknowledged[];
   readonly client: ClientView | undefined;
+  readonly gaps: readonly Gap[];
+  /** The roles that the run has killed. */
+  readonly killed: readonly string[];
+}
+
+/** The end of a process that a user's command has killed is only seen from outside, and reports call it a kill. */
+function withKill(evidence: Evidence, killed: readonly string[]): Evidence {
+  if (evidence.kind !== 'event' || evidence.event.type !== 'RoleGone') return evidence;
+  const { event } = evidence;
+  return killed.includes(event.target) ? { ...evidence, event: { ...event, type: 'RoleKilled' } } : evidence;
 }
 
 export class RunAccount {
@@ -52,13 +66,15 @@ export class RunAccount {
     this.#evidence.push({ kind: 'injection', wallMs: this.#arena.clock.wallMs(), text, targets });
   }
 
-  finish({ before, runMs, acknowledged, client }: RunEnd): Pick<RunResult, 'failovers' | 'explanation'> {
+  finish(end: RunEnd): Required<Pick<RunResult, 'failovers' | 'outages' | 'explanation'>> {
+    const { before, runMs, acknowledged, client, killed } = end;
     const { map } = this.#arena;
     const { startedAtMs } = this.#story;
     const endedAtMs = startedAtMs + runMs;
-    const evidence = [...this.#evidence, ...acknowledged.map(writeEvidence)].filter(
-      ({ wallMs }) => wallMs <= endedAtMs,
-    );
+    const evidence = [
+      ...this.#evidence.map((each) => withKill(each, killed)),
+      ...acknowledged.map(writeEvidence),
+    ].filter(({ wallMs }) => wallMs <= endedAtMs);
     const account = accountOfRun(map, { startedAtMs, before }, evidence);
     const events = this.#story.events.filter(({ wallMs }) => wallMs >= startedAtMs && wallMs <= endedAtMs);
     const ends = this.#story.ends.filter(({ atMs }) => atMs >= 0 && atMs <= runMs);
@@ -71,8 +87,24 @@ export class RunAccount {
           prolongedBy: outage === undefined ? [] : prolongedBy(outage),
         };
       }),
+      outages: this.#outages(evidence, end),
       explanation: explain({ ...account, startedAtMs, events, ends, map, client }),
     };
+  }
+
+  /** Like a dashboard and the lab's list, this does not know the steps, so that all three name a cause alike. */
+  #outages(evidence: readonly Evidence[], { before, runMs, gaps, client }: RunEnd): readonly ObservedOutage[] {
+    const { map } = this.#arena;
+    const { startedAtMs } = this.#story;
+    const waits = (client?.outageOpen ? gaps.slice(0, -1) : gaps)
+      .filter(({ lengthMs }) => lengthMs > CALM_MS)
+      .map(({ sinceMs, lengthMs }): Evidence => ({ kind: 'gap', fromMs: sinceMs, wallMs: sinceMs + lengthMs }));
+    const seen = [...evidence.filter(({ kind }) => kind !== 'injection'), ...waits];
+    const { outages, finished } = accountOfRun(map, { startedAtMs, before }, seen);
+    const activeAt = (wallMs: number): string =>
+      finished.findLast(({ promotedMs }) => promotedMs <= wallMs)?.to ?? before?.active ?? 'unknown';
+    const endedAtMs = startedAtMs + runMs;
+    return outagesOfRun(outages, { nameservice: map.nameservice, endedAtMs, gaps, client, activeAt });
   }
 
   #sourceOf({ key, valueMs }: ExpiredTimer): string {

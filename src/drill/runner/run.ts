@@ -45,6 +45,8 @@ import { Clients } from './workload.js';
 export interface Supervisor {
   /** The state in which the run begins. The runner does not wait for the cluster to settle. */
   readonly before: ClusterState;
+  /** The roles that its steps have killed, also by means that leave no event. */
+  readonly killed?: readonly string[];
   /** Awaited before each step. False fails the run, and a rejection breaks it. */
   mayBegin(step: Step, clients: Clients): Promise<boolean | 'skip'>;
   /** Undoes the steps. Called after the writers have stopped and before their writes are read back. */
@@ -192,12 +194,15 @@ class DrillRun {
     endedMs = this.#story.nowMs;
     // The last events of a live lab come a moment after they happened.
     if (this.#arena.kind === 'live') await Promise.all([pause(this.#arena, GRACE_MS), this.#compareServers()]);
-    const { failovers, explanation } = this.#account.finish({
+    const { failovers, outages, explanation } = this.#account.finish({
       before,
       runMs,
       acknowledged: clients?.durable ?? [],
       client: clients?.view(),
+      gaps: clients?.gaps ?? [],
+      killed: supervisor?.killed ?? [],
     });
+    await this.#arena.keepOutages?.(outages);
     if (this.#error === undefined)
       judgeAfterwards({ drill: this.#drill, expectations, clients, failovers, story: this.#story });
     this.#judgeWriters(clients);
@@ -212,7 +217,7 @@ class DrillRun {
       checks: checks?.violations(),
       endedMs,
     });
-    const explained = { ...result, safeMode: safeModePeriods(before, this.#story), explanation };
+    const explained = { ...result, outages, safeMode: safeModePeriods(before, this.#story), explanation };
     const told = supervisor?.conclude?.(explained) ?? explained;
     recorder.verdict(told);
     await clients?.close().catch(() => {});

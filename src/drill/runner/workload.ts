@@ -78,6 +78,11 @@ interface Outage extends Gap {
   readonly openSinceMs: number | undefined;
 }
 
+interface Gaps extends Pick<Outage, 'openSinceMs'> {
+  readonly gaps: readonly Gap[];
+  readonly fromMs: number;
+}
+
 export class Clients {
   readonly #arena: Arena;
   readonly #hdfs: Workload | undefined;
@@ -246,6 +251,16 @@ export class Clients {
 
   /** The longest time without a durable write while writes were wanted, from a moment of the wall clock on. */
   outage(writer: Writer, sinceMs = 0): Outage | undefined {
+    const found = this.#gaps(writer, sinceMs);
+    return found && { ...longestOf(found.gaps, found.fromMs), openSinceMs: found.openSinceMs };
+  }
+
+  /** The times between the durable writes to HDFS, of which `view` reports the longest. */
+  get gaps(): readonly Gap[] {
+    return (this.#gaps('hdfs', 0) ?? this.#gaps('files', 0))?.gaps ?? [];
+  }
+
+  #gaps(writer: Writer, sinceMs: number): Gaps | undefined {
     const client = { hdfs: this.#hdfs, files: this.#files, ensemble: this.#ensemble }[writer];
     if (client === undefined || this.#begunMs === undefined) return undefined;
     const judged = this.#acks(writer);
@@ -258,10 +273,8 @@ export class Clients {
     // The write that passed the test in `confirm` may have been lost since.
     const isServed = (acks.at(-1) ?? -Infinity) >= (this.#servedSinceMs.get(writer) ?? Infinity);
     const lastAckMs = acks.findLast((atMs) => atMs <= this.#endedMs) ?? this.#begunMs;
-    return {
-      ...longestGap(acks, Math.max(sinceMs, this.#begunMs), this.#endedMs, rested),
-      openSinceMs: isServed ? undefined : lastAckMs,
-    };
+    const fromMs = Math.max(sinceMs, this.#begunMs);
+    return { gaps: gapsOf(acks, fromMs, this.#endedMs, rested), fromMs, openSinceMs: isServed ? undefined : lastAckMs };
   }
 
   #counts(): WriteCounts & Pick<ClientView, 'hdfs' | 'zooKeeper'> {
@@ -358,13 +371,13 @@ function wired(nameNodes: readonly NamedEndpoint[], id: string): NamedEndpoint {
  * Both ends count: a write that never came again is an outage, too. `restedMs`: when writers went on that had wanted
  * nothing since the acknowledgement before.
  */
-export function longestGap(
+function gapsOf(
   ackedAtMs: readonly number[],
   sinceMs: number,
   untilMs: number,
-  restedMs: readonly number[] = [],
-): Gap {
-  let longest: Gap = { lengthMs: 0, sinceMs };
+  restedMs: readonly number[],
+): readonly Gap[] {
+  const gaps: Gap[] = [];
   let before = sinceMs;
   const points = [
     ...restedMs.map((atMs) => ({ atMs, rested: true })),
@@ -372,8 +385,18 @@ export function longestGap(
     ...(untilMs === Infinity ? [] : [{ atMs: untilMs, rested: false }]),
   ].filter(({ atMs }) => atMs > sinceMs && atMs <= untilMs);
   for (const { atMs, rested } of points.sort((a, b) => a.atMs - b.atMs)) {
-    if (!rested && atMs - before > longest.lengthMs) longest = { lengthMs: atMs - before, sinceMs: before };
+    if (!rested && atMs > before) gaps.push({ lengthMs: atMs - before, sinceMs: before });
     before = atMs;
   }
-  return longest;
+  return gaps;
 }
+
+const longestOf = (gaps: readonly Gap[], sinceMs: number): Gap =>
+  gaps.reduce((longest, gap) => (gap.lengthMs > longest.lengthMs ? gap : longest), { lengthMs: 0, sinceMs });
+
+export const longestGap = (
+  ackedAtMs: readonly number[],
+  sinceMs: number,
+  untilMs: number,
+  restedMs: readonly number[] = [],
+): Gap => longestOf(gapsOf(ackedAtMs, sinceMs, untilMs, restedMs), sinceMs);

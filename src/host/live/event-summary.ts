@@ -1,5 +1,6 @@
 /** What the summary of an event file keeps: the last events of each kind, however old they are. */
-import { orElse } from '../../base/or-else.js';
+import type { OnDamage } from '../../base/file-damage.js';
+import { parseRecord } from './record-tail.js';
 import type { Summarized } from './summary.js';
 
 /** Each roll of the edit log causes these. They are almost all events of an idle lab. */
@@ -10,8 +11,9 @@ const KEPT_OF_KIND = 100;
 const KEPT_OF_ROUTINE = 32;
 const ROUTINE: readonly unknown[] = [...PERIODIC, 'CheckpointSaved', 'SessionClosed'];
 
-export const summarizedEvents = (path: string): Summarized => ({
+export const summarizedEvents = (path: string, onDamage?: OnDamage): Summarized => ({
   path,
+  onDamage,
   summaryFile: `${path}.summary`,
   condense,
   skim,
@@ -20,10 +22,12 @@ export const summarizedEvents = (path: string): Summarized => ({
 function condense(lines: readonly string[]): readonly string[] {
   const counts = new Map<string, number>();
   const forgottenSessions = new Set<unknown>();
+  let damagedLines = 0;
   const isKept = (line: string): boolean => {
-    const event = orElse(() => JSON.parse(line) as Record<string, unknown> | null, null);
-    const { type, role, target, timer, journal, session } = event ?? {};
-    if (type === undefined || (type === 'SessionOpened' && forgottenSessions.has(session))) return false;
+    const { type, role, target, timer, journal, session } = parseRecord(line, (value) => value) ?? {};
+    // One damaged line is kept, so that the summary's readers still learn of the damage.
+    if (type === undefined) return line !== '' && ++damagedLines === 1;
+    if (type === 'SessionOpened' && forgottenSessions.has(session)) return false;
     const kind = [type, role, target, timer, journal].join(' ');
     const count = (counts.get(kind) ?? 0) + 1;
     counts.set(kind, count);

@@ -1,8 +1,11 @@
 /**
  * LineTail follows a file of lines that another process writes and rotates (rotation.ts). It returns each whole line
  * once, unless the file is rotated twice between two reads. A truncated or replaced file is read from its start.
+ * Every reader of a lab's events and logs uses it, so it is here that an unreadable or zeroed file is noticed.
  */
-import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readSync, statSync } from 'node:fs';
+import { getSystemErrorMessage } from 'node:util';
+import type { FileDamage, OnDamage } from '../../base/file-damage.js';
 import { orElse } from '../../base/or-else.js';
 import { ROTATION_BYTES, rotatedFile } from './rotation.js';
 
@@ -14,10 +17,15 @@ export interface Cursor {
 }
 
 interface OpenFile {
+  readonly path: string;
   readonly descriptor: number;
   readonly inode: number;
   readonly size: number;
   offset: number;
+  /** What has been read of it had zero bytes, as after a crash of the machine. */
+  hasZeros?: boolean;
+  /** The first character of a last line without an end, if a read has come that far. */
+  unfinishedStart?: string | undefined;
 }
 
 /** The most that rotation keeps. Of a larger file, which an earlier release wrote, `readLast` reads no more. */
@@ -37,10 +45,17 @@ export class LineTail {
   #exhausted: string | undefined;
   /** What the last read left unread, including an unfinished line. */
   leftBytes = 0;
+  /** The first character of the unfinished line that the last read left, if there is one. */
+  unfinishedStart: string | undefined;
+  /** The file, or its rotated part, from which the last read took its first line. */
+  lastPath: string;
+  readonly onDamage: OnDamage | undefined;
 
-  constructor(path: string, cursors: readonly Cursor[] = []) {
+  constructor(path: string, cursors: readonly Cursor[] = [], onDamage?: OnDamage) {
     this.#path = path;
+    this.lastPath = path;
     this.#cursors = cursors;
+    this.onDamage = onDamage;
   }
 
   /** A tail that skips what the file holds now. */
@@ -103,16 +118,22 @@ export class LineTail {
   #withFiles<T>(use: (files: readonly OpenFile[]) => T): T {
     // In this order, a rotation between the two calls hides no file.
     const found = [this.#path, rotatedFile(this.#path)].map(open);
-    const opened = found.filter((file) => typeof file !== 'string');
+    const opened = found.filter((file) => file !== undefined && 'descriptor' in file);
+    const failures = found.filter((file) => file !== undefined && 'kind' in file);
     try {
+      for (const damage of failures) this.onDamage?.(damage);
       // The cursors stay as they are until the files can be opened again.
-      if (found.includes('unreadable')) return use([]);
+      if (failures.length > 0) return use([]);
       const files = opened.filter(({ inode }, index) => index === 0 || inode !== opened[0]?.inode).reverse();
       for (const file of files) {
         const own = this.#cursors.filter(({ offset, fingerprint }) => fingerprintOf(file, offset) === fingerprint);
         file.offset = Math.max(0, ...own.map(({ offset }) => offset));
       }
+      this.lastPath = files.find(({ offset, size }) => offset < size)?.path ?? this.#path;
       const result = use(files);
+      for (const { path, hasZeros } of files)
+        if (hasZeros) this.onDamage?.({ path, kind: 'malformed', detail: 'damaged: zero bytes have replaced lines' });
+      this.unfinishedStart = files.at(-1)?.unfinishedStart;
       this.#cursors = files.map((file) => ({ offset: file.offset, fingerprint: fingerprintOf(file, file.offset) }));
       this.leftBytes = unreadIn(files);
       return result;
@@ -131,15 +152,26 @@ function versionOf(path: string): string {
   return stats === undefined ? '' : `${path} ${stats.ino} ${stats.size} ${stats.mtimeMs};`;
 }
 
-function open(path: string): OpenFile | 'missing' | 'unreadable' {
+/** The damage that a failure to open `path` shows. A file that does not exist yet is none. */
+export function unreadable(path: string, error: unknown): FileDamage | undefined {
+  const { code, errno, message } = error as NodeJS.ErrnoException;
+  const detail = `cannot be read: ${errno === undefined ? message : getSystemErrorMessage(errno)}`;
+  return code === 'ENOENT' ? undefined : { path, kind: 'unreadable', detail };
+}
+
+/** Undefined if the file does not exist. */
+function open(path: string): OpenFile | FileDamage | undefined {
   let descriptor: number;
   try {
-    descriptor = openSync(path, 'r');
+    // Opening a named pipe would otherwise wait for a writer.
+    descriptor = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'missing' : 'unreadable';
+    return unreadable(path, error);
   }
-  const { ino: inode, size } = fstatSync(descriptor);
-  return { descriptor, inode, size, offset: 0 };
+  const stats = fstatSync(descriptor);
+  if (stats.isFile()) return { path, descriptor, inode: stats.ino, size: stats.size, offset: 0 };
+  closeSync(descriptor);
+  return { path, kind: 'unreadable', detail: 'cannot be read: not a regular file' };
 }
 
 let scratch: Buffer | undefined;
@@ -161,6 +193,9 @@ function fingerprintOf(file: OpenFile, offset: number): string {
 function takeBytes(file: OpenFile, maxBytes: number): Buffer {
   const bytes = bytesAt(file, file.offset, Math.min(file.size, file.offset + maxBytes));
   const end = bytes.lastIndexOf(NEWLINE) + 1 || (bytes.length === maxBytes ? maxBytes : 0);
+  file.hasZeros ||= bytes.includes(0);
+  if (file.offset + bytes.length === file.size && end < bytes.length)
+    file.unfinishedStart = bytes.toString('latin1', end, end + 1);
   file.offset += end;
   return bytes.subarray(0, end);
 }

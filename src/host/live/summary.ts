@@ -5,12 +5,14 @@
  */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { OnDamage } from '../../base/file-damage.js';
 import { orElse } from '../../base/or-else.js';
 import { type Cursor, LineTail, linesOf, PIECE_BYTES } from './line-tail.js';
 
 export interface Summarized {
   readonly path: string;
   readonly summaryFile: string;
+  readonly onDamage?: OnDamage | undefined;
   /** Returns a bounded selection of the lines, in their order. */
   condense(lines: readonly string[]): readonly string[];
   /** Splits a piece that is far from the file's end, and may leave out lines that matter only while they are recent. */
@@ -29,11 +31,11 @@ const STALE_BYTES = 32 * 1024;
 const BATCH_LINES = 4000;
 
 /** The summary as it was last stored. */
-export function storedSummary({ path, summaryFile }: Summarized): Summary {
+export function storedSummary({ path, summaryFile, onDamage }: Summarized): Summary {
   const stored = orElse(() => JSON.parse(readFileSync(summaryFile, 'utf8')) as Record<string, unknown>, undefined);
   const { version, lines, cursors } = stored ?? {};
   const isValid = version === VERSION && isArrayOf(lines, isString) && isArrayOf(cursors, isCursor);
-  return isValid ? { lines, tail: new LineTail(path, cursors) } : { lines: [], tail: new LineTail(path) };
+  return { lines: isValid ? lines : [], tail: new LineTail(path, isValid ? cursors : [], onDamage) };
 }
 
 const isArrayOf = <T>(value: unknown, isItem: (item: unknown) => item is T): value is readonly T[] =>

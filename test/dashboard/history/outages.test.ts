@@ -4,7 +4,7 @@ import { progressOf } from '../../../src/account/progress.js';
 import { LAB_BOUNDARIES } from '../../../src/base/lab-boundary.js';
 import { waitingMs } from '../../../src/dashboard/history/clients.js';
 import { servicesByUrgency, withoutRunningFailover, withoutWriter } from '../../../src/dashboard/history/history.js';
-import { outageOfLast, outagesOf } from '../../../src/dashboard/history/outages.js';
+import { outageOfLast, outagesOf, waitedMsOf } from '../../../src/dashboard/history/outages.js';
 import { isStopped } from '../../../src/dashboard/history/service.js';
 import * as the from '../../account/sequences.js';
 import * as is from '../../readiness/rules/states.js';
@@ -184,7 +184,7 @@ test.each([
   ],
   ['a writer that starts with the promotion', [KILLED, takeover(2000), acknowledged(2000, 'nn2')], undefined],
 ])("the writer's wait in a failover with %s", (_, entries, waitedMs) => {
-  expect(serviceOf(after(LAB, entries)).waitedMs).toBe(waitedMs);
+  expect(waitedMsOf(serviceOf(after(LAB, entries)))).toBe(waitedMs);
 });
 
 test.each([

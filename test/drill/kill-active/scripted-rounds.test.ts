@@ -45,6 +45,7 @@ describe('a round that passes', () => {
     const { arena, run, result, ...seen } = await play({ openRecording });
     expect(seen).toMatchObject({ passed: true, error: undefined, warnings: [] });
     expect(result).toStrictEqual({
+      outages: [expect.objectContaining({ durationMs: result.outageMs, cause: 'nn1 killed' })],
       ...{ fault: 'active', killed: ['nn1'], from: 'nn1', to: 'nn2', failedOver: true, manual: false, passed: true },
       ...{ outageMs: expect.closeTo(250, -2.4), outageOpen: false, zooKeeperOutageMs: 0, zooKeeperOutageOpen: false },
       ...{ acknowledged: run.client.acknowledged, hdfsAcknowledged: run.client.acknowledged },

@@ -77,7 +77,7 @@ test("a graceful failover detects and fences nothing, and the writer's pause is 
     passed: 'demote release elect announce recover catchUp serve',
   });
   const { waitedMs, lengthMs } = pictureOf(source).failover.takeover;
-  expect(waitedMs).toBeLessThan(lengthMs);
+  expect(waitedMs).toBeUndefined();
   expect(lengthMs).toBeLessThan(100);
 });
 

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ClusterMap, MappedRole } from '../../../base/cluster-map.js';
 import type { StampedEvent } from '../../../base/events.js';
+import type { OnDamage } from '../../../base/file-damage.js';
 import { LineTail } from '../../../host/live/line-tail.js';
 import { storedSummary, summarize, type Summarized, type Summary } from '../../../host/live/summary.js';
 import { DaemonLog, HEADER } from '../../../logs/events/daemon-log.js';
@@ -32,9 +33,9 @@ export class ApacheEvents {
   #zoneMs: number | undefined;
 
   /** Without `sinceMs`, older events are thinned out to the last ones of each kind. */
-  constructor(dir: string, map: ClusterMap, role: MappedRole, sinceMs = Infinity) {
+  constructor(dir: string, map: ClusterMap, role: MappedRole, sinceMs = Infinity, onDamage?: OnDamage) {
     this.#id = role.id;
-    this.#file = summarizedLog(dir, role);
+    this.#file = { ...summarizedLog(dir, role), onDamage };
     this.#sinceMs = sinceMs;
     this.#log = new DaemonLog({
       role,
@@ -67,7 +68,7 @@ export class ApacheEvents {
 
   /** All that rotation has kept, after the part of the summary that precedes it. The translator needs that part. */
   #retained(): Summary {
-    const tail = new LineTail(this.#file.path);
+    const tail = new LineTail(this.#file.path, [], this.#file.onDamage);
     const retained = tail.readLast(() => false);
     const first = retained.find((line) => HEADER.test(line))?.slice(0, TIMESTAMP_CHARS) ?? '';
     const { lines } = storedSummary(this.#file);

@@ -54,8 +54,8 @@ export const apacheRuntime: Runtime = {
     provide: async (place, roles, progress) => (await import('./provide.js')).provideReleases(place, roles, progress),
     hasRegistered: (lab, dataNode) => loggedSinceLaunch(lab, dataNode).includes(' successfully registered with NN'),
   },
-  followLog(labDir, map, role, sinceMs): () => readonly StampedEvent[] {
-    const events = new ApacheEvents(labDir, map, role, sinceMs);
+  followLog(labDir, map, role, sinceMs, onDamage): () => readonly StampedEvent[] {
+    const events = new ApacheEvents(labDir, map, role, sinceMs, onDamage);
     return () => events.read();
   },
   afterStop(lab, role, { pid, isOrderly }): void {

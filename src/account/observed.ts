@@ -1,0 +1,115 @@
+/**
+ * Gives an outage one duration and one cause in every view. An observer knows more than the events: it has a writer,
+ * and sees signals that halab did not send. It stores what it found, and each view lays that over its own outages.
+ */
+import type { ObservedOutage } from '../base/observed-outage.js';
+import { partitionPoint } from '../base/partition-point.js';
+import { PHASES } from './failover.js';
+import { holdupsOf, lengthOf, startOf, type Outage } from './outage.js';
+import type { Cause, Period } from './takeover.js';
+
+/** Without a cause, it is only a writer's measurement. Without `from`, it cannot be an outage of its own. */
+export type Observation = Pick<ObservedOutage, 'startMs' | 'durationMs' | 'durationFrom' | 'isOver'> &
+  Partial<ObservedOutage>;
+
+export function observedOf(
+  outage: Outage,
+  { nameservice, observer }: Pick<ObservedOutage, 'nameservice' | 'observer'>,
+  nowMs: number,
+): ObservedOutage {
+  return {
+    nameservice,
+    observer,
+    startMs: startOf(outage),
+    durationMs: lengthOf(outage, nowMs),
+    durationFrom: outage.measured === undefined ? 'events' : 'writer',
+    isOver: outage.to !== undefined,
+    from: outage.from,
+    to: outage.to ?? null,
+    cause: outage.cause.text,
+    failoverCause: outage.takeovers[0]?.cause.text ?? null,
+    prolongedBy: holdupsOf(outage).map(({ text, phase = null, ms, effect }) => ({
+      fault: text,
+      phase,
+      ms: Math.round(ms),
+      ...(effect !== undefined && { effect }),
+    })),
+  };
+}
+
+export const periodOf = (outage: Outage): Period => ({
+  fromMs: startOf(outage),
+  toMs: outage.measured?.toMs ?? outage.endedMs ?? Infinity,
+});
+
+const hasMiddleOf = (period: Period, { fromMs, toMs }: Period): boolean =>
+  period.fromMs <= (fromMs + toMs) / 2 && (fromMs + toMs) / 2 <= period.toMs;
+
+/**
+ * `outages` are those of one nameservice, oldest first. A later observation of an outage replaces an earlier one, but a
+ * run's is final: it has been reported, and its writes have been read back.
+ */
+export function withObserved(outages: readonly Outage[], observations: readonly Observation[]): readonly Outage[] {
+  const all = [...outages];
+  const isFinal = ({ observer }: Observation): number => Number(observer !== 'dashboard');
+  for (const observation of observations.toSorted((a, b) => isFinal(a) - isFinal(b))) {
+    const period = { fromMs: observation.startMs, toMs: observation.startMs + observation.durationMs };
+    const near = partitionPoint(all, (outage) => periodOf(outage).toMs < period.fromMs);
+    const end = partitionPoint(all, (outage) => startOf(outage) <= period.toMs);
+    // Two observers date an outage differently, and one outage can begin at the moment at which another one ends.
+    const same = all.slice(near, end).filter((outage) => {
+      const own = periodOf(outage);
+      return !(observation.isOver && own.toMs === Infinity) && (hasMiddleOf(period, own) || hasMiddleOf(own, period));
+    });
+    const outage = joined(same) ?? unlisted(observation, period);
+    const at =
+      same[0] === undefined
+        ? partitionPoint(all, (each) => startOf(each) <= period.fromMs)
+        : all.indexOf(same[0], near);
+    if (outage !== undefined) all.splice(at, same.length, described(timed(outage, observation, period), observation));
+  }
+  return all;
+}
+
+/** If no write was acknowledged between two outages, they are one. */
+function joined(outages: readonly Outage[]): Outage | undefined {
+  const [first, last] = [outages[0], outages.at(-1)];
+  if (first === undefined || last === undefined || first === last) return first;
+  const [shares, takeovers] = [outages.flatMap((each) => each.shares), outages.flatMap((each) => each.takeovers)];
+  return { ...first, endedMs: last.endedMs, to: last.to, measured: undefined, shares, takeovers };
+}
+
+function unlisted({ from, to }: Observation, { fromMs: beganMs, toMs: endedMs }: Period): Outage | undefined {
+  if (from === undefined) return undefined;
+  const cause = { text: 'unknown', atMs: beganMs, isSymptom: true };
+  return { beganMs, endedMs, from, to: to ?? undefined, cause, shares: [], takeovers: [] };
+}
+
+/** An observer that left before the end knows no duration, and an estimate never replaces a measurement. */
+function timed(outage: Outage, { isOver, durationFrom }: Observation, period: Period): Outage {
+  if (!isOver) return outage;
+  return durationFrom === 'writer'
+    ? { ...outage, measured: period }
+    : { ...outage, beganMs: period.fromMs, endedMs: period.toMs };
+}
+
+const renamed = (cause: Cause, text: string): Cause => (text === cause.text ? cause : { text, atMs: cause.atMs });
+
+function described(outage: Outage, { cause, failoverCause, prolongedBy = [], isOver }: Observation): Outage {
+  if (cause === undefined) return outage;
+  const { takeovers } = outage;
+  const [first] = takeovers;
+  const shares = prolongedBy.map(({ fault: text, phase, ms, effect }) => ({
+    text,
+    phase: PHASES.find((each) => each === phase),
+    ms,
+    effect,
+  }));
+  return {
+    ...outage,
+    cause: renamed(outage.cause, cause),
+    shares: isOver || outage.shares.length === 0 ? shares : outage.shares,
+    takeovers:
+      first && failoverCause ? takeovers.with(0, { ...first, cause: renamed(first.cause, failoverCause) }) : takeovers,
+  };
+}
