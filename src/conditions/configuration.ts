@@ -43,6 +43,14 @@ export const CONFIGURATION = {
         remedies: ['Use a plain path such as /data/journal. Unlike the name directory, it is not a file: URI.'],
         keys: [JOURNAL_DIR],
       },
+      'cache-fraction': {
+        remedies: ["Write a fraction of the JournalNode's heap, such as 0.5."],
+        keys: ['dfs.journalnode.edit-cache-size.fraction'],
+      },
+      'zkfc-tls': {
+        remedies: ['Set the location and the password of both hadoop.zk.ssl.keystore and hadoop.zk.ssl.truststore.'],
+        keys: ['dfs.ha.zkfc.client.ssl.enabled', 'hadoop.zk.ssl.enabled'],
+      },
       'time-unit': {
         remedies: [
           "Correct the value. Hadoop 2 does not accept time units such as 30s, which Hadoop 3's defaults have.",
@@ -130,6 +138,7 @@ export const CONFIGURATION = {
       'misspelt': { remedies: ['Write {meant}.'] },
       'suffix': { remedies: ['Write {meant}, in the files of the hosts that it is meant for.'] },
       'unknown-id': { remedies: ['Remove it, or add {suffix} to dfs.nameservices.'] },
+      'later-zookeeper': { remedies: ['If the servers run a later release, specify it with --zookeeper {version}.'] },
       'later-release': { remedies: ['If the cluster runs a later release, specify it with --hadoop {version}.'] },
     },
   },
@@ -159,6 +168,9 @@ export const CONFIGURATION = {
     remedies: ['Write the value on one line, without white space or invisible characters around it.'],
     keys: [],
     variants: {
+      'fence-variable': {
+        remedies: ['The variable is called {meant}. Every release also sets target_host and target_port.'],
+      },
       'comment': { remedies: [MOVE_COMMENT] },
       'comment-in-directory': {
         remedies: [

@@ -70,6 +70,7 @@ export const JOURNAL = {
           citeRunbook('replace-journal-disk', 'If a majority of the JournalNodes still has the journal'),
           'Otherwise back up all journal and name directories, and format none: each may have the only copy of ' +
             'an edit.',
+          'With dfs.journalnode.enable.sync.format, a JournalNode of Hadoop 3.5 formats itself from its peers.',
         ],
       },
       'no-space': { remedies: ['Do not delete edit log files.', citeRunbook('free-journal-disks')] },

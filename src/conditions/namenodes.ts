@@ -23,6 +23,10 @@ export const NAMENODES = {
     variants: {
       stopped: { remedies: ['Start the cluster.'] },
       manual: { remedies: ['Check that failover is manual and that no NameNode is active, then promote one.'] },
+      observers: {
+        remedies: ['Set dfs.namenode.observer.enabled only in the files of the observers. The key takes no suffix.'],
+        keys: ['dfs.namenode.observer.enabled'],
+      },
     },
   },
   'two-actives': {

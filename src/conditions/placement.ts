@@ -66,6 +66,12 @@ export const PLACEMENT = {
     consequence: 'If the servers that they can use fail, the ZKFCs have no session although ZooKeeper is available.',
     remedies: [`List the host and clientPort of every server in ${ZOOKEEPER_QUORUM}, as zoo.cfg has them.`],
     keys: [ZOOKEEPER_QUORUM, 'clientPort'],
+    variants: {
+      tls: {
+        remedies: [`List each server's secureClientPort in ${ZOOKEEPER_QUORUM}, or enable client.portUnification.`],
+        keys: [ZOOKEEPER_QUORUM, 'secureClientPort'],
+      },
+    },
   },
   'zookeeper-standalone': {
     name: 'ZooKeeper servers without an ensemble',

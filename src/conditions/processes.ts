@@ -59,6 +59,13 @@ export const PROCESSES = {
         ],
         keys: ['dfs.ha.automatic-failover.enabled'],
       },
+      'observer': {
+        remedies: [
+          'An observer must become a standby before it can be active.',
+          'From Hadoop 3.4, set dfs.namenode.observer.enabled only in the files of the observers.',
+        ],
+        keys: ['dfs.namenode.observer.enabled'],
+      },
     },
   },
   'jvm-pause': {

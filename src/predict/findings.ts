@@ -9,6 +9,7 @@ import { CLASS_RULES } from './rules/classes.js';
 import { DISK_RULES } from './rules/disks.js';
 import { FENCING_RULES } from './rules/fencing.js';
 import { HEALTH_RULES } from './rules/health.js';
+import { LATER_RELEASE_RULES } from './rules/later-releases.js';
 import { NAME_RULES } from './rules/names.js';
 import { OVERRIDE_RULES } from './rules/overrides.js';
 import { QUORUM_RULES } from './rules/quorum.js';
@@ -37,6 +38,7 @@ export const RULES: readonly Rule[] = [
   ...HEALTH_RULES,
   ...ZOOKEEPER_RULES,
   ...STANDBY_RULES,
+  ...LATER_RELEASE_RULES,
 ];
 
 /** `more`: what was refused elsewhere, for example when a lab was to be made of the files. */

@@ -17,15 +17,17 @@ export type ReleaseChoices = { readonly [Product in BugProduct]?: string | undef
 /** Empty if no release is specified. Throws LabError `USAGE`. */
 export function knownBugsOf(subject: Subject, choices: ReleaseChoices): readonly ReleaseBugs[] {
   const installed = BUG_PRODUCTS.flatMap((product) => {
-    const choice = choices[product] ?? subject.runtimes[product] ?? OWN_RUNTIME;
-    if (choice === OWN_RUNTIME) return [];
-    const version = versionOf(product, choice);
+    const version = chosenVersion(subject, choices, product);
+    if (version === undefined) return [];
     return { product, version, sites: sitesOf(subject, product === 'hadoop' ? unreadKeysOf(version) : []) };
   });
   return installed.length === 0 ? [] : reviewBugs(knownBugs(), installed);
 }
 
-function versionOf(product: BugProduct, choice: string): string {
+/** Undefined if no release is specified. Throws LabError `USAGE`. */
+export function chosenVersion(subject: Subject, choices: ReleaseChoices, product: BugProduct): string | undefined {
+  const choice = choices[product] ?? subject.runtimes[product] ?? OWN_RUNTIME;
+  if (choice === OWN_RUNTIME) return undefined;
   const version = versionOfChoice(product, choice);
   if (isVersion(version) && /^\d+\.\d+(?:$|\.\d)/.test(version)) return version;
   const { name, example } = PRODUCTS[product];

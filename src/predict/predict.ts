@@ -4,14 +4,16 @@ import { hasCode, LabError } from '../base/errors.js';
 import { checkOptionLimit } from '../base/limits.js';
 import { runOnThreads } from '../campaign/sim-thread.js';
 import { draftPlan, type Drafted, type KeyOverrides } from '../cluster/plan/draft.js';
+import { PRODUCTS } from '../cluster/plan/releases.js';
 import { unknownClasses } from '../config/hadoop/class-names.js';
+import { JOURNAL_RESOLUTION, resolvesJournalNames } from '../config/hadoop/later-settings.js';
 import { suffixesOf } from '../config/hadoop/names.js';
 import { withoutHa } from '../config/hadoop/without-ha.js';
 import type { Profile } from '../config/profile.js';
 import type { FailureName } from './failure-name.js';
 import { failureOf } from './failure.js';
 import { findingsOf } from './findings.js';
-import { knownBugsOf } from './known-bugs.js';
+import { chosenVersion, knownBugsOf } from './known-bugs.js';
 import { predictedOf, type Predicted, type Report, type Varied } from './prediction.js';
 import { refusalsOf } from './refusals.js';
 import { keysInEffect } from './roles.js';
@@ -19,6 +21,7 @@ import type { Answer, Measurer } from './runs.js';
 import { outcomeOf, type Job, type Sample } from './sample.js';
 import { slowActivation } from './rules/health.js';
 import { commandsNotRun } from './rules/fencing.js';
+import { hasOnlyObservers, laterZooKeys } from './rules/later-releases.js';
 import { scaleOf } from './scale.js';
 import { readSubject, type Subject } from './subject.js';
 import { timingOf } from './timing.js';
@@ -40,7 +43,7 @@ export interface PredictOptions extends PredictListener {
   readonly profile?: Profile | undefined;
   /** The release whose defaults apply. */
   readonly hadoop?: string | undefined;
-  /** Only selects the known bugs. */
+  /** Selects the known bugs, and the keys of zoo.cfg that have an effect. */
   readonly zookeeper?: string | undefined;
   /** Supplies `${env.NAME}` and the JVM flags. */
   readonly env: NodeJS.ProcessEnv;
@@ -62,18 +65,24 @@ export interface PredictOptions extends PredictListener {
 
 /** Rejects LabError: `USAGE` of the variation, `BAD_CONFIG` without HA, and what readSubject rejects with. */
 export async function predict(options: PredictOptions): Promise<Report> {
-  const { source, profile, runs, seed, namespaceSize = 0, editRate = 0 } = options;
+  const { source, profile, seed, namespaceSize = 0, editRate = 0 } = options;
   const subject = await readSubject(source, options.hadoop, options.env);
   const { version: hadoop, defaults } = subject.release;
   const variation = options.vary === undefined ? undefined : parseVariation(options.vary, suffixesOf(subject.conf));
-  const total = runs * options.failures.length * (variation?.values.length ?? 1);
-  checkOptionLimit('runs', total, `--runs ${runs} for every failure and value makes ${total} runs`);
+  const total = options.runs * options.failures.length * (variation?.values.length ?? 1);
+  checkOptionLimit('runs', total, `--runs ${options.runs} for every failure and value makes ${total} runs`);
   const tooLarge = subject.refused.find((error) => hasCode(error, 'TOO_LARGE'));
   if (tooLarge !== undefined) throw tooLarge;
   const withHa = subject.services.find(({ nameNodeIds }) => nameNodeIds.length > 1);
   const nameservice = options.nameservice ?? (withHa ?? subject.services[0])?.id;
   const known = subject.services.map(({ id }) => id);
   if (nameservice !== undefined && !known.includes(nameservice)) throw noNameservice(nameservice, known.join(', '));
+  // The simulated NameNodes would start as standbys.
+  const neverServes = subject.services.some(
+    (service) => service.id === nameservice && service.automaticFailover && hasOnlyObservers(subject, service),
+  );
+  const runs = neverServes ? 0 : options.runs;
+  const zooKeeper = chosenVersion(subject, options, 'zookeeper') ?? PRODUCTS.zookeeper.example;
   const refused: LabError[] = [];
   const draftWith = (overrides: KeyOverrides): Promise<Drafted | undefined> =>
     draftPlan(source, { profile, keys: overrides, defaults, env: options.env }).catch((error: unknown) => {
@@ -98,6 +107,10 @@ export async function predict(options: PredictOptions): Promise<Report> {
   const profileInForce = drafted?.draft.profile ?? profile ?? 'production';
   const notes = [
     ...subject.notes,
+    ...(runs < options.runs ? ['no times are predicted, because no NameNode becomes active with these files'] : []),
+    ...(runs > 0 && resolvesJournalNames(subject.conf)
+      ? [`each name in the journal's address is simulated as one JournalNode, despite ${JOURNAL_RESOLUTION}`]
+      : []),
     ...replacedLines(profileInForce, replacedByProfile(profileInForce, { topology: source })),
     ...(/^\d+\.\d+\./.test(options.hadoop ?? '') && options.hadoop !== hadoop
       ? [`the defaults of Hadoop ${hadoop} are used for ${options.hadoop}`]
@@ -153,7 +166,7 @@ export async function predict(options: PredictOptions): Promise<Report> {
     notes,
     predicted: [],
     varied: undefined,
-    findings: findingsOf(subject, refused, [slowActivation(scale)]),
+    findings: findingsOf(subject, refused, [slowActivation(scale), laterZooKeys(zooKeeper)]),
     knownBugs: knownBugsOf(subject, options),
   };
   options.onFindings?.(head);

@@ -7,6 +7,7 @@ import { RELEASE_DEFAULTS } from '../config/hadoop/gen/release-defaults.js';
 import { RELEASE_GAPS, type ReleaseGaps } from '../config/hadoop/gen/release-gaps.js';
 import type { ReleaseDefaults } from '../config/hadoop/load.js';
 import { HADOOP_NAMES } from '../config/hadoop/names.js';
+import { HADOOP_RELEASE_KEYS } from '../config/release-keys.js';
 import { isVersion, OWN_RUNTIME } from '../config/runtimes.js';
 
 export interface Release {
@@ -60,7 +61,7 @@ export const unreadKeysOf = (version: string | undefined): readonly string[] =>
   parseRelease(version ?? '')?.isVendor === true ? [] : (nearestRelease(version)?.gaps?.keys ?? []);
 
 /** Whether the release reads a key. `key` has no suffix. */
-export function hasKey({ defaults, gaps }: Release, key: string): boolean {
+export function hasKey({ version, gaps }: Release, key: string): boolean {
   if (HADOOP_NAMES.has(key)) return gaps?.keys.includes(key) !== true;
-  return defaults !== undefined && (Object.hasOwn(defaults.core, key) || Object.hasOwn(defaults.hdfs, key));
+  return HADOOP_RELEASE_KEYS.typeIn(version, key) !== undefined;
 }

@@ -89,6 +89,8 @@ export interface Subject {
   readonly conf: LoadedConfiguration;
   /** The hosts' or roles' own copies of the files, from which `conf` is merged, or else the one set of files. */
   readonly copies: readonly LoadedConfiguration[];
+  /** The files that a NameNode reads. Undefined if those that were given belong to another one. */
+  readonly filesOf: (nameservice: string, nameNodeId: string) => LoadedConfiguration | undefined;
   readonly roles: Roles;
   /** What is set in place of something in the files (config/hadoop/for-lab.ts). */
   readonly notes: readonly string[];
@@ -216,6 +218,10 @@ export async function subjectOf(given: SubjectFiles): Promise<Subject> {
     runtimes: {},
     conf,
     copies: copies?.all ?? [written],
+    filesOf: (id, nameNodeId) => {
+      if (copies !== undefined) return copies.ofNameNode(id, nameNodeId);
+      return (written.get('dfs.ha.namenode.id') || nameNodeId) === nameNodeId ? written : undefined;
+    },
     roles: resolveRoles(conf, services, refused),
     notes: [],
     nameserviceIds: nameserviceIds(conf),

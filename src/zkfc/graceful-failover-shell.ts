@@ -12,6 +12,9 @@ import type { GracefulFailoverEffect, GracefulFailoverInput } from './graceful-f
 import type { HaServices } from './ha-service.js';
 import { targetText } from './target-text.js';
 
+/** How long the election and the promotion may take after the others have ceded. No key changes it in Hadoop. */
+const ATTEMPT_ALLOWANCE_MS = 60_000;
+
 export interface GracefulFailoverWorld {
   readonly host: Host;
   readonly config: ZkfcConfig;
@@ -41,7 +44,7 @@ export class GracefulFailoverShell {
       target: world.text,
       others: others.map(({ nameNodeId }) => nameNodeId),
       cedeForMs: this.#cedeForMs,
-      attemptWithinMs: this.#cedeForMs + rpc.newActiveTimeoutMs,
+      attemptWithinMs: this.#cedeForMs + ATTEMPT_ALLOWANCE_MS,
     });
     this.#driver = new Driver<GracefulFailoverInput, GracefulFailoverEffect>(machine, {
       clock: world.host.clock,

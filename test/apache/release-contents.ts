@@ -28,7 +28,7 @@ const TIME_KEYS = [...HADOOP_NAMES].filter((key) => isDuration(keyTypeOf(key)));
 const known = new Map();
 
 /** The texts in a release's classes, which include the classes' names, and the times that it reads as integers. */
-function contentsOf(product, version) {
+export function contentsOf(product, version) {
   if (known.has(product + version)) return known.get(product + version);
   const work = mkdtempSync(join(tmpdir(), 'halab-classes-'));
   try {

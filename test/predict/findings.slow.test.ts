@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { findingsOf, RULES } from '../../src/predict/findings.js';
 import { readSubject } from '../../src/predict/subject.js';
 import { directoryWith, type Change } from './files.js';
+import { LATER_CASES } from './later-cases.js';
 import { REFUSED, secure } from './security-cases.js';
 
 const idsOf = async (dir: string, release?: string): Promise<string[]> =>
@@ -30,6 +31,7 @@ function journalsAt(pattern: string): Change {
 }
 
 const CASES: Readonly<Record<string, readonly Change[]>> = {
+  ...LATER_CASES,
   ...Object.fromEntries(REFUSED.map((each) => [each.id, [secure(each)]])),
   'no-fencing': [{ hadoop: { 'dfs.ha.fencing.methods': null } }, { hadoop: { 'dfs.ha.fencing.methods': '# later' } }],
   'fencing-unreadable': [{ hadoop: { 'dfs.ha.fencing.methods': 'sshfence shell(/bin/true)' } }],
@@ -361,7 +363,7 @@ describe('each rule finds what it is for', () => {
   test.each(Object.entries(CASES).flatMap(([id, changes]) => changes.map((change) => [id, change] as const)))(
     '%s',
     async (id, change) => {
-      const release = id === 'unit-of-later-release' ? '2.10' : undefined;
+      const release = id === 'unit-of-later-release' ? '2.10' : id in LATER_CASES ? '3.5' : undefined;
       expect(await idsOf(directoryWith(change), release)).toContain(id);
     },
   );

@@ -79,7 +79,7 @@ export const VARIATIONS = {
     'apache/upgrade-runbook-newest',
   ],
   'apache/kerberos': ['apache/kerberos-clients', 'apache/kerberos-faults', 'apache/security-refusals'],
-  'apache/defaults': ['apache/release-defaults'],
+  'apache/defaults': ['apache/release-defaults', 'apache/release-messages'],
   'apache/lab': [
     'apache/balancer',
     'apache/federation',

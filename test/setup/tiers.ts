@@ -13,7 +13,7 @@ const APACHE = ['test/apache/**/*.test.ts'];
 const APACHE_TIMED = ['test/apache/drills.test.ts'];
 /** Other releases of Hadoop, ZooKeeper, halab and its runbooks, and the other ways through an upgrade. */
 const RELEASES = [
-  'test/apache/{bugs,older-releases,release-defaults}.test.ts',
+  'test/apache/{bugs,older-releases,release-defaults,release-messages}.test.ts',
   'test/apache/upgrade-{downgrade,prepared,rollback,runbook,runbook-newest}.test.ts',
   'test/runbook/generated/released.live.test.ts',
   'test/cluster/generated-repositories/older-labs.live.test.ts',

@@ -45,6 +45,7 @@ export class BareNameNodes {
   /** Broken rules, in words. */
   readonly faults: string[] = [];
   fencingWorks = true;
+  fencingTakesMs = 5;
   readonly #seed: number;
   readonly #configs: Readonly<Record<NameNodeId, ZkfcConfig>>;
   readonly #zkfcs = new Map<string, RunningRole>();
@@ -74,7 +75,7 @@ export class BareNameNodes {
         const target = env['target_namenodeid'] as NameNodeId;
         this.fenced.push(target);
         this.cluster.kill(target);
-        return { exitCode: 0 };
+        return { exitCode: 0, tookMs: this.fencingTakesMs };
       },
     });
     this.cluster = new SimCluster(this.world);

@@ -373,6 +373,16 @@ describe('graceful failover', () => {
     expect(cluster.faults).toEqual([]);
   });
 
+  test('the wait for a slow fence does not depend on the timeout of the promotion', async () => {
+    const { cluster, active, standby } = await elected(34, {
+      'ha.failover-controller.new-active.rpc-timeout.ms': '5000',
+    });
+    cluster.cluster.pause(active);
+    cluster.fencingTakesMs = 30_000;
+    await gracefulFailover(cluster, standby);
+    expect(cluster.active()).toBe(standby);
+  });
+
   test('the old one neither answers nor can be fenced: the failover fails', async () => {
     const { cluster, active, standby } = await elected(35);
     cluster.cluster.pause(active);

@@ -121,6 +121,11 @@ export class Copies {
     ];
   }
 
+  /** A NameNode's own copy, if it can be identified. */
+  ofNameNode(nameservice: string, nameNode: string): LoadedConfiguration | undefined {
+    return this.#nameNodes().find(({ id, nameNodeId }) => id === nameservice && nameNodeId === nameNode)?.copy;
+  }
+
   #labels(): string {
     return this.#all.map((conf) => this.#label(conf)).join(', ');
   }

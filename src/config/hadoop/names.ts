@@ -1,11 +1,11 @@
 /** The names of Hadoop's configuration keys, whether or not a lab uses them. */
 import { MOST_CHANGES, spellingIndex } from '../../base/nearest.js';
+import { HADOOP_RELEASE_KEYS } from '../release-keys.js';
 import type { Configuration } from './contract.js';
 import { CODE_DEFAULTS } from './defaults.js';
 import { DEPRECATED_KEYS } from './deprecated.js';
 import { CORE_DEFAULTS } from './gen/core-default.js';
 import { HDFS_DEFAULTS } from './gen/hdfs-default.js';
-import { RELEASE_DEFAULTS } from './gen/release-defaults.js';
 import { ID_KEYS } from './key-scopes.js';
 import { findHadoopKey, HADOOP_KEYS } from './keys.js';
 
@@ -38,10 +38,6 @@ export const HADOOP_NAMES: ReadonlySet<string> = new Set(
   ].filter((key) => !/[*[]/.test(key)),
 );
 
-const OTHER_NAMES = new Set(
-  Object.values(RELEASE_DEFAULTS).flatMap(({ core, hdfs }) => Object.keys({ ...core, ...hdfs })),
-);
-
 /** The text before and after each template's placeholder, and the placeholder's position among its parts. */
 const TEMPLATE_PARTS = TEMPLATES.map((template) => {
   const [before = '', placeholder = '', after = ''] = template.split(/(\[\w+\])/);
@@ -62,7 +58,7 @@ const fitsTemplate = (key: string): boolean =>
 
 /** Whether any supported release has the key. */
 export const isHadoopKey = (key: string): boolean =>
-  HADOOP_NAMES.has(key) || OTHER_NAMES.has(key) || fitsTemplate(key) || !!findHadoopKey(key);
+  HADOOP_NAMES.has(key) || HADOOP_RELEASE_KEYS.typesOf(key).length > 0 || fitsTemplate(key) || !!findHadoopKey(key);
 
 let namesNear: ReturnType<typeof spellingIndex> | undefined;
 
@@ -75,7 +71,10 @@ export function namesLike(key: string, name: string): readonly string[] {
     const [, scheme] = /^fs\.(\w+)\./.exec(other) ?? [];
     return !!scheme && HADOOP_NAMES.has(`fs.AbstractFileSystem.${scheme}.impl`) && !key.includes(`.${scheme}.`);
   };
-  namesNear ??= spellingIndex([...HADOOP_NAMES, ...OTHER_NAMES, ...STORAGE_TYPE_KEYS]);
+  namesNear ??= spellingIndex([
+    ...new Set([...HADOOP_NAMES, ...HADOOP_RELEASE_KEYS.names().filter((each) => !each.includes('['))]),
+    ...STORAGE_TYPE_KEYS,
+  ]);
   const templates = templatesFor(key).filter(({ length }) => Math.abs(length - name.length) <= MOST_CHANGES);
   return [...namesNear(name), ...templates].filter((other) => !isOfOtherScheme(other));
 }

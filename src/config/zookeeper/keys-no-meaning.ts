@@ -51,11 +51,7 @@ export const NO_MEANING_KEYS: readonly ZooKeeperKey[] = [
   // System properties of the server.
   ...group('both', 'the next address is tried if one does not respond', 'multiAddress.reachabilityCheckEnabled'),
   ...group('both', 'the AdminServer uses HTTP/1.1', 'admin.httpVersion=11'),
-  ...group(
-    'both',
-    'snapshots are always synced and use the 3.8.4 format',
-    'forceSnapshotSync=false serializeLastProcessedZxid.enabled',
-  ),
+  ...group('both', 'snapshots are always synced and use the 3.8.4 format', 'forceSnapshotSync=false'),
   ...group(
     'both',
     "a single event loop replaces ZooKeeper's threads",

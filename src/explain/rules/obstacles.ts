@@ -109,6 +109,13 @@ const PROMOTION: readonly Rule<Diagnosis>[] = [
   },
   {
     name: 'promotion-failed',
+    when: [anywhere('observer-ineligible')],
+    also: [inTakeover('activation-failed')],
+    summary: 'The NameNode that was to become active is an observer, so it refused the transition.',
+    condition: 'transition-refused/observer',
+  },
+  {
+    name: 'promotion-failed',
     isFallback: true,
     when: [where(anywhere('transition-aborted', 'txid-taken'), ({ standing }) => standing !== 'active')],
     also: [inTakeover('activation-failed')],

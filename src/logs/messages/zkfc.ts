@@ -402,6 +402,13 @@ export const ZKFC_MESSAGES = {
     alarm: 'takeover',
     meaning: 'The transition to active failed.',
   },
+  'observer-ineligible': {
+    by: ['zkfc', 'namenode'],
+    text: ["Cannot transition from 'observer' to 'active'"],
+    nested: true,
+    alarm: 'warning',
+    meaning: 'The NameNode is an observer, and refused to become active.',
+  },
   'election-lost': {
     by,
     text: ['ZK Election indicated that'],

@@ -198,6 +198,20 @@ export const DAEMON_PROBLEMS: readonly KnownProblem[] = [
     summary: 'a URI in its configuration is malformed[: {reason}]',
   },
   {
+    cause: 'invalid-configuration',
+    variant: 'cache-fraction',
+    text: ['Cache config dfs.journalnode.edit-cache-size.fraction is set at'],
+    by: 'JournalNode',
+    summary: "a JournalNode's dfs.journalnode.edit-cache-size.fraction is not between 0 and 1",
+  },
+  {
+    cause: 'invalid-configuration',
+    variant: 'zkfc-tls',
+    text: ['parameter is empty for the ZooKeeper client connection'],
+    by: 'ZKFC',
+    summary: 'it is configured to use TLS with ZooKeeper, but its key store or trust store is incomplete',
+  },
+  {
     ...INVALID_VALUE,
     requires: /For input string: "\d+(?:[nmu]?s|[mhd])".*conf\.Configuration\.get/s,
     condition: 'invalid-configuration/time-unit',

@@ -57,6 +57,7 @@ export const CALLS_JOURNAL_NODE = new RegExp(
 /** What Hadoop's RPC client reports if another service answers. */
 export const WRONG_PORT: readonly string[] = [
   'RPC response exceeds maximum data length',
+  'RPC response has a length of {_} exceeds maximum data length',
   'RPC response has invalid length',
   'Protocol message end-group tag did not match',
   'Protocol message contained an invalid tag',

@@ -312,6 +312,12 @@ export const NAMENODE_PROBLEMS: readonly KnownProblem[] = [
   },
   {
     cause: 'transition-refused',
+    variant: 'observer',
+    text: textOf('observer-ineligible'),
+    summary: 'the NameNode is an observer, and so refused to become active',
+  },
+  {
+    cause: 'transition-refused',
     variant: 'target',
     text: ['Cannot be failover target', 'is not ready to become active', "Can't failover to an {word} service"],
     summary: 'the target NameNode cannot take over in its present state',

@@ -135,7 +135,10 @@ export const ZOOKEEPER_PROBLEMS: readonly KnownProblem[] = [
   {
     cause: 'zk-unreachable',
     variant: 'client-ahead',
-    text: ['Refusing session request for client {_} as it has seen zxid'],
+    text: [
+      'Refusing session request for client {_} as it has seen zxid',
+      'Refusing session({session}) request for client {_} as it has seen zxid',
+    ],
     by,
     harmless: true,
     until: ['zk-elected'],

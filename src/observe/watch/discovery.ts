@@ -12,6 +12,7 @@ import { nameserviceIds } from '../../config/hadoop/nameservice.js';
 import type { Endpoint, Host } from '../../host/host.js';
 import { withLimit } from '../election-reader.js';
 import { closableHost } from './closable-host.js';
+import { withJournalNodes } from './journal-names.js';
 import { lacksDaemons, servedConfiguration, withServedTopology } from './served-topology.js';
 import { propertiesIn } from './settings.js';
 import {
@@ -71,6 +72,10 @@ export function startOf(cluster: string, env: NodeJS.ProcessEnv, nameservice?: s
 
 /** If no /conf can be used, the files' own target gets a note. Without files, it rejects LabError instead. */
 export async function discover(start: Start, discovery: Discovery): Promise<WatchTarget> {
+  return withJournalNodes(await servedTarget(start, discovery), discovery.host, discovery.timeoutMs);
+}
+
+async function servedTarget(start: Start, discovery: Discovery): Promise<WatchTarget> {
   const problems: LabError[] = [];
   for (const origin of start.origins) {
     const host = closableHost(discovery.host);
@@ -124,8 +129,10 @@ async function discoverAt(
     });
   };
   const daemons = target.daemons.map((daemon) => asGiven(daemon) ?? confined(daemon));
+  // Only the names of the user's own files are resolved after a /conf on this machine.
+  const journalNames = (local.length === 0 ? target : start.target)?.journalNames ?? [];
   return withDaemons(
-    { ...target, cookies: client.cookies },
+    { ...target, journalNames, cookies: client.cookies },
     daemons.map((daemon) => asGiven(daemon) ?? { ...daemon, discoveredFrom: source }),
   );
 }

@@ -1,5 +1,6 @@
 /** Completes a configuration with the addresses in a NameNode's /conf. Pure. */
 import { isWildcard, parseHostPort } from '../../base/host-port.js';
+import { JOURNAL_RESOLUTION, ZKFC_TLS_KEYS } from '../../config/hadoop/later-settings.js';
 import { configurationOf, type LoadedConfiguration } from '../../config/hadoop/load.js';
 import { SHARED_EDITS, keySet, nameNodeIds, suffixed } from '../../config/hadoop/nameservice.js';
 
@@ -10,6 +11,8 @@ const OF_SERVICE = [SHARED_EDITS, AUTOMATIC, QUORUM, 'ha.zookeeper.parent-znode'
 const OF_CLUSTER = [
   ...['rpc', 'http', 'https'].map((name) => `dfs.journalnode.${name}-address`),
   'hadoop.security.authentication',
+  JOURNAL_RESOLUTION,
+  ...ZKFC_TLS_KEYS,
 ];
 
 const isSet = (conf: LoadedConfiguration, key: string, ns: string, id: string | undefined): boolean =>

@@ -8,6 +8,7 @@ import { LabError } from '../../base/errors.js';
 import { isAddress } from '../../base/host-port.js';
 import { electionZnodeOf, zkfcPortOf } from '../../config/hadoop/cluster.js';
 import { withoutFiles } from '../../config/hadoop/copies.js';
+import { JOURNAL_RESOLUTION, resolvesJournalNames, zkfcTlsKey } from '../../config/hadoop/later-settings.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import { loadConfiguration } from '../../config/hadoop/read.js';
 import {
@@ -50,6 +51,8 @@ export interface WatchTarget {
   readonly dir: string;
   readonly map: ClusterMap;
   readonly daemons: readonly Daemon[];
+  /** Names that may each stand for several JournalNodes. They are not watched until journal-names.ts resolves them. */
+  readonly journalNames?: readonly Daemon[];
   readonly usesHttps: boolean;
   readonly usesKerberos: boolean;
   /** The certificates that HTTPS servers are verified against, as PEM. Undefined: the system's. */
@@ -63,6 +66,8 @@ export interface WatchTarget {
   /** What is not watched, and why. */
   readonly notes: readonly string[];
 }
+
+export const UNRESOLVED_JOURNAL = `JournalNodes are not watched: with ${JOURNAL_RESOLUTION}, a name can be several.`;
 
 export const isWebAddress = (cluster: string): boolean => /^[a-z]+:\/\//i.test(cluster);
 
@@ -103,7 +108,8 @@ export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wan
   const own = ownNameNodeAddresses(conf, addressedNameNodes(conf, nameservice));
   const nameNodes = addressedNameNodes(conf.amended(own.settings, dir, []), nameservice);
   const automaticFailover = conf.getBoolean(keySet(conf, AUTOMATIC, nameservice));
-  const servers = automaticFailover && conf.get(QUORUM) ? zooKeeperQuorum(conf) : [];
+  const tlsKey = zkfcTlsKey(conf);
+  const servers = automaticFailover && conf.get(QUORUM) && tlsKey === undefined ? zooKeeperQuorum(conf) : [];
   const { admins, problem: adminProblem } = adminServersOf(dir, servers);
   const editsKey = keySet(conf, SHARED_EDITS, nameservice, nameNodes[0]?.nameNodeId);
   const edits = conf.get(editsKey)?.trim() ?? '';
@@ -111,18 +117,20 @@ export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wan
     ? parseQuorumJournal(edits, `${conf.sourceOf(editsKey)}: ${editsKey}`)
     : { journal: '', nodes: [] };
 
+  const journalNodes = nodes.map((endpoint, index): Daemon => {
+    // The files have the ports of only one of a host's JournalNodes. The others are taken to keep their distance.
+    const isAlone = nodes.filter(({ host }) => sameHost(host, endpoint.host)).length === 1;
+    const key = 'dfs.journalnode.rpc-address';
+    const offset = isAlone || !conf.settings().has(key) ? 0 : endpoint.port - journalPort(conf, key, 8485);
+    const web = { host: endpoint.host, port: journalWebPort(conf, usesHttps) + offset };
+    return { id: `jn${index + 1}`, kind: 'journalnode', endpoint, web };
+  });
+  const areNames = resolvesJournalNames(conf) && nodes.some(({ host }) => !isAddress(host));
   const daemons = [
     ...servers.map(
       (endpoint, index): Daemon => ({ id: `zk${index + 1}`, kind: 'zookeeper', endpoint, admin: admins[index] }),
     ),
-    ...nodes.map((endpoint, index): Daemon => {
-      // The files have the ports of only one of a host's JournalNodes. The others are taken to keep their distance.
-      const isAlone = nodes.filter(({ host }) => sameHost(host, endpoint.host)).length === 1;
-      const key = 'dfs.journalnode.rpc-address';
-      const offset = isAlone || !conf.settings().has(key) ? 0 : endpoint.port - journalPort(conf, key, 8485);
-      const web = { host: endpoint.host, port: journalWebPort(conf, usesHttps) + offset };
-      return { id: `jn${index + 1}`, kind: 'journalnode', endpoint, web };
-    }),
+    ...(areNames ? [] : journalNodes),
     ...nameNodes.map(
       ({ nameNodeId, rpc, serviceRpc, http, https }): Daemon => ({
         id: nameNodeId || 'nn1',
@@ -145,7 +153,10 @@ export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wan
   const notes = [
     others.length > 0 && `Other nameservices are not watched (${others.join(', ')}). Select one with --ns.`,
     nodes.length === 0 && `JournalNodes are not watched: ${SHARED_EDITS} names none.`,
-    automaticFailover && servers.length === 0 && `ZooKeeper is not watched: ${QUORUM} is not set.`,
+    areNames && UNRESOLVED_JOURNAL,
+    automaticFailover &&
+      servers.length === 0 &&
+      `ZooKeeper is not watched: ${tlsKey ? `${tlsKey} is set, and halab has no client certificate` : `${QUORUM} is not set`}.`,
     ...own.warnings.map((warning) => `${warning}.`),
     nameNodes.length === 1 && resolved !== undefined && `${resolved.problem}. ${resolved.remedy}`,
     adminProblem !== undefined && adminProblem,
@@ -159,6 +170,7 @@ export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wan
     dir: isWebAddress(dir) ? dir : resolve(dir),
     map,
     daemons,
+    ...(areNames && { journalNames: journalNodes }),
     ...security,
     properties: files.settings(),
     given: {

@@ -3,14 +3,14 @@ import { basename } from 'node:path';
 import { scriptWithServers } from '../../config/generators/server-lines.js';
 import { isAddress, isWildcard } from '../../base/host-port.js';
 import { isQuorum, type QuorumGroups } from '../../base/quorum.js';
+import { resolvesJournalNames } from '../../config/hadoop/later-settings.js';
 import { hostKey, sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
 import { configuredVoting } from '../../config/quorum-peer-config.js';
 import type { Rule, Where } from '../finding.js';
 import { controllers, hadoopWhere, zooWhere, type Subject, type ZooServer } from '../subject.js';
+import { tlsKeyOf } from './later-releases.js';
 
 const QUORUM = 'ha.zookeeper.quorum';
-/** Since Hadoop 3.4, one name in the journal's address can stand for several JournalNodes. */
-const RESOLUTION = 'dfs.namenode.edits.qjournals.resolution-enabled';
 
 interface Voter {
   readonly name: string;
@@ -59,16 +59,18 @@ const automatic = ({ services }: Subject): boolean => services.some(({ automatic
 const isQuorumUsed = (subject: Subject): boolean =>
   controllers(subject).some(({ config }) => config.quorum === subject.conf.get(QUORUM));
 
+const isSecurePort = (zoo: Subject['zoo'], port: number): boolean =>
+  zoo.some(({ file }) => Number(file.properties.get('secureClientPort')?.value) === port);
+
 /** Whether zoo.cfg proves that nothing listens there. An unknown host may be another name of a server. */
 function isClosed({ servers, zoo }: Subject, { host, port }: HostPort): boolean {
   const there = servers.filter((server) => sameHost(server.host, host));
-  const isSecurePort = zoo.some(({ file }) => Number(file.properties.get('secureClientPort')?.value) === port);
-  return there.length === 1 && !isSecurePort && (there[0]!.clientPort ?? port) !== port;
+  return there.length === 1 && !isSecurePort(zoo, port) && (there[0]!.clientPort ?? port) !== port;
 }
 
 /** The journals whose JournalNodes can be counted from the files. */
 function journals(subject: Subject): readonly { nodes: readonly HostPort[]; where: Where }[] {
-  if (subject.conf.get(RESOLUTION)?.trim().toLowerCase() === 'true') return [];
+  if (resolvesJournalNames(subject.conf)) return [];
   return subject.services.flatMap(({ journal, journalKey }) =>
     journal === undefined ? [] : [{ nodes: journal.nodes, where: hadoopWhere(subject.conf, journalKey) }],
   );
@@ -236,6 +238,7 @@ export const QUORUM_RULES: readonly Rule[] = [
       return quorum.flatMap(({ host, port }) => {
         const there = servers.filter((server) => sameHost(server.host, host));
         if (there.some(({ clientPort }) => clientPort === port)) return [];
+        if (there.length > 0 && isSecurePort(zoo, port) && tlsKeyOf(subject) !== undefined) return [];
         // Each of several on one host has a copy of the file, with a port of its own.
         if (there.length > 1 && zoo.length === 1) return [];
         const found: ZooServer | undefined = there[0];

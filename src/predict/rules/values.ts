@@ -57,8 +57,9 @@ export const VALUE_RULES: readonly Rule[] = [
       return [...conf.settings().keys()].flatMap((key) => {
         const { name } = splitKey(conf.writtenAs(key), ids);
         const since = RELEASES.slice(RELEASES.indexOf(release)).find((each) => hasKey(each, name));
-        // Hadoop 3.4 declares many other keys that earlier releases also read.
-        if (since === undefined || since === release || !(name.startsWith('dfs.') || HADOOP_NAMES.has(name))) return [];
+        // Earlier releases read some keys of RPC and security under names that they compute.
+        const isCertain = /^(dfs|hadoop\.zk)\./.test(name) || HADOOP_NAMES.has(name);
+        if (since === undefined || since === release || !isCertain) return [];
         return [
           {
             title: `${key} is a key of Hadoop ${since.version}, but ${release.version} is assumed`,

@@ -6,6 +6,7 @@ import { BECAME_ACTIVE, type Cluster } from './cluster.js';
 import { LIMIT_S, ProbeError } from './hosts.js';
 
 const IMPATIENT = { 'dfs.client.failover.max.attempts': '3' };
+const MOST_REFUSALS = 10;
 
 /** Makes the first NameNode of each nameservice active. What is quickest to start comes first. */
 async function start(cluster: Cluster, probe: Probe): Promise<void> {
@@ -22,9 +23,16 @@ async function start(cluster: Cluster, probe: Probe): Promise<void> {
     const { pid } = await cluster.startNameNode(first);
     const script = `#!/bin/sh\nrm "$0" && kill -9 ${pid}\n`;
     if (probe === 'partition') writeFileSync(join(hosts.dir, 'bin/power-off'), script, { mode: 0o755 });
-    if (isAutomatic) await hosts.until('the election', () => BECAME_ACTIVE.test(cluster.zkfcs[0].output()));
+    if (isAutomatic) await awaitElection(cluster);
     else if (second !== undefined) await cluster.promote(first);
   }
+}
+
+async function awaitElection({ hosts, zkfcs }: Cluster): Promise<void> {
+  const isActive = (): boolean => BECAME_ACTIVE.test(zkfcs[0].output());
+  const refusals = (): number => zkfcs[0].output().match(/Couldn't make NameNode/g)?.length ?? 0;
+  await hosts.until('the election', () => isActive() || refusals() >= MOST_REFUSALS);
+  if (!isActive()) throw new ProbeError(`the NameNode refused ${MOST_REFUSALS} promotions`);
 }
 
 async function startStandbys(cluster: Cluster, cutOff?: string): Promise<void> {

@@ -38,6 +38,18 @@ test("the user's ignored and rewritten settings are reported, and the profile's 
 });
 
 test.each([
+  ['3.3.6', ['dfs.journalnode.enable.sync.format, dfs.namenode.observer.enabled']],
+  ['3.4.1', ['dfs.journalnode.enable.sync.format']],
+  ['3.5.0', []],
+])('the keys of later releases that Hadoop %s ignores are reported', (version, keys) => {
+  const conf = configurationOf({
+    'dfs.namenode.observer.enabled': 'true',
+    'dfs.journalnode.enable.sync.format': 'true',
+  });
+  expect(hadoopWarnings(version, conf).map((warning) => warning.split('of later releases: ')[1])).toEqual(keys);
+});
+
+test.each([
   ['3.5.10', ['Apache ZooKeeper 3.5 ignores these keys of later releases: maxCnxns, zookeeper.enforceQuota']],
   ['3.6.4', ['Apache ZooKeeper 3.6 ignores these keys of later releases: zookeeper.enforceQuota']],
   ['3.7.2', []],

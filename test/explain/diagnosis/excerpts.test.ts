@@ -34,6 +34,16 @@ const pause = (ms) =>
 const waited = (ms) => `client.QuorumJournalManager: Waited ${ms} ms (timeout=20000 ms) for a response for sendEdits.`;
 
 test.each([
+  [
+    'an observer that wins the election',
+    'null/promotion-failed',
+    [
+      at(0, WON),
+      at(0, `ha.ZKFailoverController: Couldn't make ${B} active`),
+      "org.apache.hadoop.ha.ServiceFailedException: Cannot transition from 'observer' to 'active'",
+      at(0, ABANDONED),
+    ],
+  ],
   ['a pause that covers the wait', 'jvm-pause/null', [at(30, FLUSH), NO_QUORUM, at(30.1, pause(24_000))]],
   ['a pause without timestamps', 'jvm-pause/null', [FLUSH, NO_QUORUM, pause(24_000)]],
   ['a pause that is too short', 'journal-timeout/null', [at(25, pause(1500)), at(30, FLUSH), NO_QUORUM]],

@@ -38,6 +38,44 @@ const NO_TARGETS =
 /** The class, a part of its summary, an excerpt that shows it, and a similar one that does not. */
 const CLASSES = [
   [
+    'transition-refused',
+    'is an observer',
+    "transitionToActive: Cannot transition from 'observer' to 'active'",
+    "transitionToObserver failed! Cannot transition from 'active' to 'observer'",
+  ],
+  [
+    'invalid-configuration',
+    'key store or trust store is incomplete',
+    [
+      '1 ERROR tools.DFSZKFailoverController: DFSZKFailOverController exiting due to earlier exception',
+      io(
+        'javax.naming.ConfigurationException: The keystore password parameter is empty for the ZooKeeper client connection.',
+      ),
+    ],
+    '1 INFO security.SecurityUtil: Configuring the ZooKeeper client to use SSL/TLS encryption',
+  ],
+  [
+    'invalid-configuration',
+    'fraction is not between 0 and 1',
+    [
+      '1 WARN ipc.Server: IPC Server handler 1 on default port 8485, call getJournalState from 192.0.2.1:4',
+      'java.lang.IllegalArgumentException: Cache config dfs.journalnode.edit-cache-size.fraction is set at 50.000000,',
+    ],
+    '1 WARN server.Journal: The cache size or cache fraction (dfs.journalnode.edit-cache-size.fraction) is too small',
+  ],
+  [
+    'client-misconfigured',
+    'port',
+    'ls: RPC response has a length of 1213486160 exceeds maximum data length',
+    'ls: Requested data length 140000000 is longer than maximum configured RPC length',
+  ],
+  [
+    'zk-unreachable',
+    'has seen newer data',
+    zk(1, 'INFO', 'Refusing session(0x0) request for client /192.0.2.1:4 as it has seen zxid 0x9 our last zxid is 0x2'),
+    zk(1, 'INFO', 'Refusing session(0x0) request for not-read-only client /192.0.2.1:4'),
+  ],
+  [
     'port-in-use',
     '(m1:8020) is already in use',
     failedStart('java.net.BindException: Problem binding to [m1:8020] Address already in use'),

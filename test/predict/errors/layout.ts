@@ -11,6 +11,7 @@ const TWO_ON_Z1 = {
   'server.2': 'z1:2889:3889;z1:2182',
   'server.3': 'z2:2888:3888;z2:2181',
 };
+const OBSERVERS = { 'dfs.namenode.observer.enabled': 'true' };
 const NN2_ON_M1 = { 'dfs.namenode.rpc-address.ns1.nn2': 'm1:8021', 'dfs.ha.zkfc.port.ns1.nn2': '8018' };
 
 const federation = (first: string, second: string): Row['hadoop'] => ({
@@ -34,6 +35,7 @@ const ensemble = rowsOf('host-carries-ensemble', 'lose z1');
 const journalNodes = rowsOf('host-carries-journal', 'lose j1');
 const nameNodes = rowsOf('namenodes-share-host', 'lose m1');
 const nobody = rowsOf('quorum-names-nobody', 'crash');
+const observers = rowsOf('only-observers', 'start');
 const alone = rowsOf('servers-stand-alone', 'lose-formatted');
 
 export const LAYOUT_ROWS: readonly Row[] = [
@@ -45,6 +47,11 @@ export const LAYOUT_ROWS: readonly Row[] = [
     'dfs.ha.namenodes.ns2': 'nn3',
     [`${SHARED_EDITS}.ns2`]: null,
   }),
+
+  observers.fails('on Hadoop 3.4', OBSERVERS, "Cannot transition from 'observer' to 'active'", {
+    release: '3.4.3',
+  }),
+  observers.works('on Hadoop 3.3, which ignores the key', OBSERVERS),
 
   journal.fails('one journal for both', federation('j1:8485/ns1', 'j1:8485/ns1'), 'data appears to exist in QJM'),
   journal.works('each has the name of the other', federation('j1:8485/ns2', 'j1:8485/ns1')),

@@ -1,13 +1,14 @@
-/** Adapts a JVM's settings to a release before Hadoop 3.3 or ZooKeeper 3.8, and reports what that changes. */
+/** Adapts a JVM's settings to a release before Hadoop 3.3 or ZooKeeper 3.8, and reports what a release ignores. */
 import { LabError } from '../../../base/errors.js';
 import { RELEASE_GAPS } from '../../../config/hadoop/gen/release-gaps.js';
 import { keyTypeOf } from '../../../config/hadoop/key-types.js';
 import type { LoadedConfiguration } from '../../../config/hadoop/load.js';
 import { parseNumber } from '../../../config/hadoop/values.js';
 import { OVERLAYS } from '../../../config/profile.js';
+import { HADOOP_RELEASE_KEYS } from '../../../config/release-keys.js';
 import { ZOOKEEPER_GAPS } from '../../../config/zookeeper/release-gaps.js';
-import { lineOf } from '../../plan/releases.js';
-import { ofLine } from './release.js';
+import { lineOf, PRODUCTS } from '../../plan/releases.js';
+import { isBefore, ofLine } from './release.js';
 
 type Settings = ReadonlyMap<string, string>;
 
@@ -39,11 +40,18 @@ function adapted(version: string, key: string, value: string): readonly [key: st
 export const settingsFor = (version: string, settings: Settings): Settings =>
   new Map([...settings].map(([key, value]) => adapted(version, key, value)));
 
+/** Whether only releases after both 3.3 and `version` have this key of HDFS. */
+function isOfLaterRelease(version: string, key: string): boolean {
+  const since = key.startsWith('dfs.') ? HADOOP_RELEASE_KEYS.since(key) : undefined;
+  return since !== undefined && [version, PRODUCTS.hadoop.example].every((it) => isBefore(lineOf(it), lineOf(since)));
+}
+
 /** Warnings about the user's settings. Those of the profile `fast` are the lab's own. Throws LabError `BAD_CONFIG`. */
 export function hadoopWarnings(version: string, conf: LoadedConfiguration): readonly string[] {
   const gaps = ofLine(RELEASE_GAPS, version);
   const [ignored, rewritten]: [string[], string[]] = [[], []];
   for (const [key, value] of conf.settings()) {
+    if (isOfLaterRelease(version, key)) ignored.push(key);
     if (gaps === undefined || OVERLAYS.fast.hadoop[key] === value) continue;
     const [name, given] = adapted(version, key, value);
     if (name === key && gaps.keys.includes(key)) ignored.push(key);
