@@ -29,7 +29,11 @@ export function liveCluster(options: SharedOptions, use: Use = {}): Cluster & { 
     },
     reviewScripts: () => reviewScripts(lab, consentOf()),
     chooseScripts: (scripts) => updateChoice(lab.dir, [], consentOf({ scripts })),
-    reviewFiles: async () => (await import('../predict/not-rehearsed.js')).reviewFiles(lab),
+    reviewFiles: async () => {
+      const review = await (await import('../predict/not-rehearsed.js')).reviewFiles(lab);
+      for (const warning of review.strayCharacters ?? []) notice(`warning: ${warning}`);
+      return review;
+    },
     killActive: async (rounds) =>
       (await import('./commands/kill-active.js')).killActive(lab, { ...rounds, ns: use.nameservice }, options),
     close: arena.close,

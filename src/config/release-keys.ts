@@ -1,10 +1,18 @@
 /** Which releases of Hadoop and ZooKeeper read a key, and as which type, according to their jars. */
 import { HADOOP_KEY_CHANGES, ZOOKEEPER_KEY_CHANGES } from './gen/release-keys.js';
-import { compareVersions } from './runtimes.js';
 
-/** `number` is a key with a numeric default whose reader was not identified. `text` is any other such key. */
+/**
+ * The getter that reads a key. For Hadoop's Configuration:
+ * - `int`, `long`, `size`, `decimal`: getInt, getLong, getLongBytes, and getFloat or getDouble.
+ * - `milliseconds`, `seconds`: getTimeDuration, with the unit of a bare number.
+ * - `whole-seconds`: getTimeDuration with a result in seconds, so that `1500ms` is one second.
+ * - `set`: getTrimmedStringCollection, which drops repeated items.
+ * - `untrimmed`: only the plain get.
+ * - `number` is a key with a numeric default whose reader was not identified. `text` is any other key.
+ */
 export type KeyType =
-  'boolean' | 'int' | 'long' | 'decimal' | 'size' | 'duration' | 'number' | 'enum' | 'address' | 'class' | 'text';
+  | ('int' | 'long' | 'decimal' | 'size' | 'milliseconds' | 'seconds' | 'whole-seconds' | 'number')
+  | ('boolean' | 'enum' | 'address' | 'class' | 'set' | 'untrimmed' | 'text');
 
 type Changes = Readonly<Record<string, Partial<Record<KeyType | 'removed', string>>>>;
 
@@ -14,7 +22,11 @@ interface Change {
   readonly type: KeyType | undefined;
 }
 
-const minorOf = (version: string): string => version.split('.', 2).join('.');
+/** Orders the minor releases. A role asks for hundreds of keys at its start, which is too often for a collator. */
+export function minorOf(version: string): number {
+  const [major = 0, minor = 0] = version.split('.', 2).map((part) => Number.parseInt(part, 10));
+  return 1000 * major + minor;
+}
 
 /** The keys of one product. The generated lists are parsed on first use. */
 class ReleaseKeys {
@@ -49,7 +61,7 @@ class ReleaseKeys {
 
   /** The key's type in the minor release of `version`. Undefined if that release lacks it. */
   typeIn(version: string, key: string): KeyType | undefined {
-    const isReached = (change: Change): boolean => compareVersions(minorOf(change.version), minorOf(version)) <= 0;
+    const isReached = (change: Change): boolean => minorOf(change.version) <= minorOf(version);
     return this.#histories.get(key)?.findLast(isReached)?.type;
   }
 

@@ -3,7 +3,7 @@
  * org.apache.hadoop.hdfs.server.datanode.{DNConf,StorageLocation} and DFSUtil.getNNServiceRpcAddressesForCluster.
  */
 import { LabError } from '../base/errors.js';
-import { endpointText } from '../base/host-port.js';
+import { endpointText, isWildcard } from '../base/host-port.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import type { ReadFile } from '../config/hadoop/groups.js';
 import { ipcClientFrom, type IpcClientKeys } from '../config/hadoop/ipc-client.js';
@@ -16,6 +16,7 @@ import {
   nameNodesOf,
   nameserviceIds,
   parseHostPort,
+  serviceAddressKey,
   suffixed,
 } from '../config/hadoop/nameservice.js';
 import { servicePolicy } from '../config/hadoop/service-policy.js';
@@ -219,13 +220,15 @@ export function nameservicesOf(conf: Configuration): readonly NameserviceAddress
           'not configured.',
         'set it to the host:port of the NameNode, or fs.defaultFS to hdfs://host:port',
       );
-    return {
-      nameserviceId: id || undefined,
-      nameNodes: nameNodesOf(conf, id).map(({ nameNodeId, rpc, serviceRpc }) => ({
-        nameNodeId: nameNodeId || undefined,
-        rpc: serviceRpc ?? rpc,
-      })),
-    };
+    const nameNodes = (ids.length === 0 ? [undefined] : ids).map((nameNodeId, index) => {
+      const key = serviceAddressKey(conf, id, nameNodeId);
+      const address =
+        key === undefined ? undefined : parseHostPort(conf.get(key)!, 8020, `${conf.sourceOf(key)}: ${key}`);
+      if (address !== undefined && !isWildcard(address.host)) return { nameNodeId, rpc: address };
+      const { rpc } = nameNodesOf(conf, id)[index]!;
+      return { nameNodeId, rpc: { host: rpc.host, port: address?.port ?? rpc.port } };
+    });
+    return { nameserviceId: id || undefined, nameNodes };
   });
 }
 
@@ -236,8 +239,7 @@ function withDefaultAddress(
   ids: readonly string[],
 ): NameserviceAddresses['nameNodes'] {
   const nameNodes = (ids.length === 0 ? [undefined] : ids).map((nameNodeId) => {
-    const keys = ['servicerpc', 'rpc'].map((kind) => suffixed(`dfs.namenode.${kind}-address`, id, nameNodeId));
-    const key = keys.find((each) => conf.get(each)) ?? 'fs.defaultFS';
+    const key = serviceAddressKey(conf, id, nameNodeId) ?? 'fs.defaultFS';
     return { nameNodeId, rpc: parseHostPort(conf.get(key) ?? '', 8020, `${conf.sourceOf(key)}: ${key}`) };
   });
   return nameNodes.filter(

@@ -27,7 +27,9 @@ const POLICIES = ['DEFAULT', 'ALWAYS', 'NEVER', 'DISABLE'] as const;
 
 /** dfs.checksum.type; undefined: there is no such type. */
 export function checksumTypeOf(conf: Configuration): ChecksumTypeProto | undefined {
-  return ChecksumTypeProto[`CHECKSUM_${conf.get('dfs.checksum.type') ?? 'CRC32C'}` as keyof typeof ChecksumTypeProto];
+  return ChecksumTypeProto[
+    `CHECKSUM_${conf.getText('dfs.checksum.type') ?? 'CRC32C'}` as keyof typeof ChecksumTypeProto
+  ];
 }
 
 /** Throws LabError BAD_CONFIG naming file and key. */

@@ -5,6 +5,7 @@ import { groupsFrom, type GroupsOf } from '../config/hadoop/groups.js';
 import { ipcClientFrom, type IpcClientKeys } from '../config/hadoop/ipc-client.js';
 import { ipcServerFrom, type IpcServerKeys } from '../config/hadoop/ipc-server.js';
 import {
+  checkRpcAddress,
   getSuffixed,
   keySet,
   listenHost,
@@ -140,12 +141,15 @@ export interface NameNodeConfigOptions {
   readonly reread?: () => Promise<Configuration>;
 }
 
+const SERVICE_RPC = 'dfs.namenode.servicerpc-address';
+
 /** Throws LabError BAD_CONFIG naming file and key. */
 export function nameNodeConfigFrom(conf: Configuration, options: NameNodeConfigOptions): NameNodeConfig {
   const ns = options.nameserviceId || undefined;
   const nn = options.nameNodeId || undefined;
+  checkRpcAddress(conf, ns, nn);
   const rpc = rpcAddress(conf, ns, nn);
-  const serviceRpc = optionalAddress(conf, 'dfs.namenode.servicerpc-address', ns, nn, 8021);
+  const serviceRpc = optionalAddress(conf, SERVICE_RPC, ns, nn, 8021);
   const lifelineRpc = optionalAddress(conf, 'dfs.namenode.lifeline.rpc-address', ns, nn, 8050);
   const httpConfigured = optionalAddress(conf, 'dfs.namenode.http-address', ns, nn, 9870) ?? {
     host: '0.0.0.0',
@@ -325,7 +329,8 @@ function peersOf(conf: Configuration, ns: string | undefined, nn: string | undef
     .filter((other) => other.nameNodeId !== nn)
     .map((other) => ({
       nameNodeId: other.nameNodeId,
-      rpc: optionalAddress(conf, 'dfs.namenode.servicerpc-address', ns, other.nameNodeId, 8021) ?? other.rpc,
+      // HAUtil.getConfForOtherNodes removes the plain key, which is this NameNode's own.
+      rpc: (keySet(conf, SERVICE_RPC, ns, other.nameNodeId) !== SERVICE_RPC && other.serviceRpc) || other.rpc,
       http: other.http,
     }));
 }

@@ -13,11 +13,13 @@ import { bookTopology } from '../cluster/plan/default-topology.js';
 import { hadoopVersionOf } from '../cluster/plan/releases.js';
 import { asText, type Settings } from '../cluster/plan/shape.js';
 import { drillDir } from '../cluster/state/state-dir.js';
+import { strayWarnings } from '../config/hadoop/stray-settings.js';
+import { invisibleWarning } from '../config/zookeeper/invisible.js';
 import type { FileReview } from '../report/not-rehearsed.js';
 import type { Finding } from './finding.js';
 import { findingsBy, RULES } from './findings.js';
 import { nearestRelease, releaseOf, type Release } from './release.js';
-import { subjectOf } from './subject.js';
+import { subjectOf, type Subject } from './subject.js';
 
 const HIDDEN = RULES.filter(({ severity, isRehearsed }) => severity === 'error' && isRehearsed !== true);
 const NOT_REVIEWED: FileReview = { fields: {} };
@@ -40,7 +42,11 @@ export async function reviewFiles(lab: Lab, opened?: Described): Promise<FileRev
     const described =
       (isAsWritten && opened) ||
       (await describeFiles(path, { profile: 'production', selected: selectionOf(lab.plan), keys, env: lab.env }));
-    return reviewOf(await hiddenErrors(lab, described), words, { ...keys.hadoop, ...keys.zoo });
+    const subject = await subjectIn(lab, described);
+    const errors = findingsBy(HIDDEN, subject).filter(({ severity }) => severity === 'error');
+    const review = reviewOf(errors, words, { ...keys.hadoop, ...keys.zoo });
+    const strayCharacters = strayCharactersIn(subject);
+    return strayCharacters.length === 0 ? review : { ...review, strayCharacters };
   } catch (error) {
     if (error instanceof LabError) return NOT_REVIEWED;
     throw error;
@@ -49,10 +55,15 @@ export async function reviewFiles(lab: Lab, opened?: Described): Promise<FileRev
 
 const releaseIn = ({ plan }: Lab): Release => nearestRelease(hadoopVersionOf(plan)) ?? releaseOf(undefined);
 
-async function hiddenErrors(lab: Lab, { inputs, copies }: Described): Promise<readonly Finding[]> {
+function strayCharactersIn({ conf, zoo }: Subject): readonly string[] {
+  const lines = zoo.flatMap(({ file }) => [...file.properties.values()]);
+  return [...strayWarnings(conf), ...lines.flatMap((line) => invisibleWarning(line) ?? [])].map(printableLine);
+}
+
+function subjectIn(lab: Lab, { inputs, copies }: Described): Promise<Subject> {
   assert(inputs !== undefined, "a live lab's files are on the disk");
   const { dir, conf, zooFiles, zoo } = inputs;
-  const subject = await subjectOf({
+  return subjectOf({
     dir,
     release: releaseIn(lab),
     written: conf,
@@ -62,7 +73,6 @@ async function hiddenErrors(lab: Lab, { inputs, copies }: Described): Promise<re
     zooAsWritten: (file) => zoo(file).original ?? zoo(file),
     zooInLab: async (file) => zoo(file),
   });
-  return findingsBy(HIDDEN, subject).filter(({ severity }) => severity === 'error');
 }
 
 /** `words` are the arguments with which `predict` finds the same. */

@@ -19,4 +19,6 @@ export interface FileReview {
   readonly fields: RehearsalGaps;
   /** The line to print, if there is an error. */
   readonly line?: string;
+  /** One line for each stray character in the files, if they have any. `up` has these among its warnings. */
+  readonly strayCharacters?: readonly string[];
 }

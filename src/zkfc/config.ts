@@ -9,11 +9,13 @@ import type { ConnectionOptions } from '../zookeeper/client/connect-string.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { groupsFrom, type GroupsOf, type ReadFile } from '../config/hadoop/groups.js';
 import {
+  checkRpcAddress,
   keySet,
   listenHost,
   nameNodeIds,
   nameserviceIds,
   parseHostPort,
+  serviceAddressKey,
   suffixed,
 } from '../config/hadoop/nameservice.js';
 import { servicePolicy } from '../config/hadoop/service-policy.js';
@@ -127,6 +129,9 @@ export function zkfcConfigFrom(
       },
     );
   }
+  // HAUtil.isHAEnabled parses each RPC address, even where the ZKFC will use a service address.
+  for (const key of ids.map((id) => suffixed('dfs.namenode.rpc-address', nameserviceId, id)))
+    if (conf.get(key)) parseHostPort(conf.get(key)!, DEFAULT_RPC_PORT, `${conf.sourceOf(key)}: ${key}`);
   const local = haTargetFrom(conf, nameserviceId, nameNodeId, options);
   const keyOf = (key: string): string => keySet(conf, key, nameserviceId, nameNodeId);
   const own = (key: string): string | undefined => conf.get(keyOf(key));
@@ -204,9 +209,8 @@ export function haTargetFrom(
   zkfcOf?: NameNodeName,
 ): HaTarget {
   const ns = nameserviceId ?? onlyNameservice(conf);
-  const addressKey = ['dfs.namenode.servicerpc-address', 'dfs.namenode.rpc-address']
-    .map((key) => suffixed(key, ns, nameNodeId))
-    .find((key) => conf.get(key) !== undefined);
+  checkRpcAddress(conf, ns, nameNodeId);
+  const addressKey = serviceAddressKey(conf, ns, nameNodeId);
   if (addressKey === undefined) {
     throw new LabError('BAD_CONFIG', `Unable to determine service address for namenode '${nameNodeId}'`, {
       remedy: `set ${suffixed('dfs.namenode.rpc-address', ns, nameNodeId)} in hdfs-site.xml`,

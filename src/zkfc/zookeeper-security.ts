@@ -5,6 +5,7 @@
 import { LabError } from '../base/errors.js';
 import { REDACTED } from '../base/shown/forms.js';
 import { shownSetting } from '../base/shown/setting.js';
+import { javaTrim } from '../config/properties.js';
 import type { Host } from '../host/host.js';
 import { CREATOR_ALL_ACL, Perms } from '../wire/zookeeper/data/acl.js';
 import type { Acl } from '../wire/zookeeper/data/acl.js';
@@ -71,16 +72,17 @@ export async function resolveIndirection(
   value: string | undefined,
 ): Promise<string | undefined> {
   if (value === undefined || !value.startsWith('@')) return value;
-  const path = value.slice(1).trim();
+  const path = javaTrim(value.slice(1));
   const content = await host.disk.readFile(path);
   if (content === undefined) {
     throw new LabError('BAD_CONFIG', `${key} is ${value}, but there is no file ${path}`, {
       remedy: 'create that file, or put the value in the configuration',
     });
   }
-  return content.toString('utf8').trim();
+  return javaTrim(content.toString('utf8'));
 }
 
+/** Guava's splitter, unlike String.trim, also removes Unicode spaces. */
 function parts(text: string): string[] {
   return text
     .split(',')

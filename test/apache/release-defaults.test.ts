@@ -48,7 +48,7 @@ describe.each(Object.keys(RELEASE_DEFAULTS))('Hadoop %s', (version) => {
   const isMissing = version === '3.5.0' && !existsSync(jarOf(version, 'hdfs'));
 
   test.skipIf(isMissing)('changes these defaults', () => {
-    expect(RELEASE_DEFAULTS[version]).toEqual(changesOf(version));
+    expect(RELEASE_DEFAULTS[version]).toEqual({ version, ...changesOf(version) });
   });
 
   test.skipIf(isMissing)('has the later proxy providers since 3.4', () => {

@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import wrapAnsi from 'wrap-ansi';
 import { fetchRelease } from '../../dist/cluster/runtime/apache/maven.js';
 import { directoryOf, DISTRIBUTIONS } from '../../dist/cluster/runtime/apache/release.js';
-import { parseBoolean, parseDecimal, parseSize } from '../../dist/config/hadoop/values.js';
+import { ID_KEYS } from '../../dist/config/hadoop/key-scopes.js';
+import { parseBoolean, parseNumber } from '../../dist/config/hadoop/values.js';
 import { readPropertyFile } from '../../dist/config/hadoop/xml.js';
 import { DISK } from '../../dist/config/input-file.js';
 
@@ -33,16 +34,21 @@ const READERS = Object.entries({
   long: /(Configuration|Long)\.getLong$|Long\.(parseLong|valueOf)$/,
   decimal: /Configuration\.get(Float|Double)$|\.parse(Float|Double)$/,
   size: /Configuration\.(getLongBytes|getStorageSize)$/,
-  duration: /Configuration\.getTimeDuration$/,
+  seconds: /Configuration\.getTimeDuration SECONDS MILLISECONDS$/,
+  'whole-seconds': /Configuration\.getTimeDuration SECONDS$/,
+  milliseconds: /Configuration\.getTimeDuration MILLISECONDS$/,
   enum: /Configuration\.getEnum$/,
-  text: /Configuration\.get\w*$|System\.getProperty$/,
+  number: /Configuration\.getTimeDuration\b/,
+  set: /Configuration\.getTrimmedStringCollection$/,
+  text: /Configuration\.get\w+$|System\.getProperty$/,
+  untrimmed: /Configuration\.get$/,
 });
 
 const PUSHES = /^(.const_|[bs]ipush|ldc|.load(_\d)?$|getstatic|new$|dup$)/;
 const REPLACES = /^(getfield|.2.$|checkcast|anewarray)/;
 const COMBINES = /^.(add|sub|mul|div)$/;
 
-/** The call whose first argument is the value that `code[from]` pushes, as `Class.method`. */
+/** The call whose first argument is the value that `code[from]` pushes, as `Class.method`, with its units of time. */
 function callWith(code, from) {
   let above = 0;
   for (let at = from + 1; at < code.length; at++) {
@@ -52,6 +58,7 @@ function callWith(code, from) {
       const count = parameters.match(/\[*(L[^;]+;|.)/g)?.length ?? 0;
       const taken = count + (operation === 'invokestatic' ? 0 : 1);
       if (taken > above && count !== above + 1) return undefined;
+      if (taken > above && method.endsWith('.getTimeDuration')) return [method, ...unitsIn(code, from, at)].join(' ');
       // The text of a system property may go straight to a parser.
       if (taken > above) return (method.endsWith('System.getProperty') && parserOf(code, at)) || method;
       above += (result === 'V' ? 0 : 1) - taken;
@@ -62,11 +69,21 @@ function callWith(code, from) {
   return undefined;
 }
 
+const unitsIn = (code, from, to) =>
+  code.slice(from, to).flatMap(({ operand }) => /\/TimeUnit\.(\w+):/.exec(operand)?.[1] ?? []);
+
+/** The instruction that leaves the whole key on the stack, if `code[from]` pushes a prefix to which an id is added. */
+function endOfKey(code, from) {
+  const end = code.slice(from, from + 8).findIndex(({ operand }) => operand.includes('StringBuilder.toString'));
+  return end < 0 ? code.length : from + end;
+}
+
 const parserOf = (code, at) => /^java\/lang\/.*/.exec(callWith(code, at) ?? '')?.[0];
 
 function typeOfDefault(value) {
   if (parseBoolean(value) !== undefined) return 'boolean';
-  return (parseDecimal(value) ?? parseSize(value.replace(/(?<=\d)(m?s|h)$/, ''))) === undefined ? undefined : 'number';
+  const number = parseNumber(value, 'decimal') ?? parseNumber(value.replace(/(?<=\d)(m?s|h)$/, ''), 'size');
+  return number === undefined ? undefined : 'number';
 }
 
 /** Each key that is a constant of a class, with the type of the constant that has its default. */
@@ -87,8 +104,9 @@ function* readsIn(listing, isKey) {
     operand,
   }));
   for (const [at, { operand }] of code.entries()) {
-    const key = /^String (.*)/.exec(operand)?.[1] ?? '';
-    const call = isKey(key) ? (callWith(code, at) ?? '') : '';
+    const [, key = '', dot] = /^String (.*?)(\.?)$/.exec(operand) ?? [];
+    const call =
+      isKey(key) && (!dot || ID_KEYS.includes(key)) ? (callWith(code, dot ? endOfKey(code, at) : at) ?? '') : '';
     const type = READERS.find(([, pattern]) => pattern.test(call))?.[0];
     if (type !== undefined) yield [key, type];
   }
@@ -113,7 +131,7 @@ function keysIn(product, work) {
     .map(({ name, value }) => [name.trim(), typeOfDefault(value?.trim() ?? '')]);
   const found = (read) => listings.flatMap((listing) => [...read(listing, isKey)]);
   const evidence = Map.groupBy([...found(readsIn), ...found(constantsIn), ...declared], ([key]) => key);
-  const order = [...READERS.slice(0, -1).map(([type]) => type), 'number'];
+  const order = READERS.map(([type]) => type);
   return new Map(
     [...evidence]
       .filter(([key]) => !OTHER_FILE_SYSTEMS.test(key))
@@ -137,7 +155,7 @@ async function keysOf(product, version) {
 function changesAsSource(before, after) {
   const changes = [...new Set([...before.keys(), ...after.keys()])].filter((key) => before.get(key) !== after.get(key));
   return [...Map.groupBy(changes.sort(), (key) => after.get(key) ?? 'removed')]
-    .map(([type, keys]) => `    ${type}: \`\n${wrapAnsi(keys.join(' '), 112).replace(/^/gm, '      ')}\`,\n`)
+    .map(([type, keys]) => `    '${type}': \`\n${wrapAnsi(keys.join(' '), 112).replace(/^/gm, '      ')}\`,\n`)
     .sort()
     .join('');
 }

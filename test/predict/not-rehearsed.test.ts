@@ -95,3 +95,12 @@ test('a missing zoo.cfg is no error, and missing files are not reviewed', async 
   rmSync(dir, { recursive: true });
   expect(await reviewFiles(lab)).toEqual({ fields: {} });
 });
+
+test('the review names a stray character with its file and line', async () => {
+  const { lab } = await review(directoryWith({ hadoop: { 'dfs.replication\u200b': '2' } }));
+  expect((await reviewFiles(lab)).strayCharacters).toEqual([
+    expect.stringMatching(
+      /hdfs-site\.xml: line \d+: a zero-width space \(U\+200B\) in its name hides dfs\.replication/,
+    ),
+  ]);
+});

@@ -12,7 +12,7 @@ beforeAll(async () => {
   data = await startDataCluster(2, {
     'dfs.replication': '2',
     'dfs.heartbeat.interval': '200ms',
-    'dfs.namenode.heartbeat.recheck-interval': '300',
+    'dfs.namenode.heartbeat.recheck-interval': '1300',
     'dfs.client.failover.proxy.provider.ns1':
       'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider',
   });

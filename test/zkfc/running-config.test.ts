@@ -36,3 +36,16 @@ test('methods that differ for one of the NameNodes are reported as a script', ()
   };
   expect(reported(settings).fencing).toEqual([{ type: 'script' }]);
 });
+
+const [FAILS, SUCCEEDS] = ['shell(/bin/false)', 'shell(/bin/true)'];
+
+test.each([
+  [{ '': FAILS, '.ns.nn1': SUCCEEDS }, true],
+  [{ '.ns': FAILS, '.ns.nn1': SUCCEEDS }, false],
+  [{ '.ns': FAILS, '.ns.nn2': SUCCEEDS }, true],
+  [{ '': FAILS, '.nn2': SUCCEEDS }, false],
+  [{ '': SUCCEEDS, '.ns.nn2': 'no such method' }, false],
+])("with %j, the success of nn1's ZKFC in fencing nn2 is reported as %s", (bySuffix, succeeds) => {
+  const settings = Object.entries(bySuffix).map(([suffix, methods]) => [`dfs.ha.fencing.methods${suffix}`, methods]);
+  expect(reported(Object.fromEntries(settings)).fencing).toEqual([{ type: 'constant', succeeds, takesMs: 0 }]);
+});

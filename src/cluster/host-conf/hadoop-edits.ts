@@ -7,6 +7,7 @@ import { configurationIn, type Edit, type Edits, type LoadedConfiguration } from
 import { readPropertyFile, type Property } from '../../config/hadoop/xml.js';
 import { DISK } from '../../config/input-file.js';
 import { OVERLAYS } from '../../config/profile.js';
+import { javaTrim } from '../../config/properties.js';
 import type { Lab } from '../plan/plan.js';
 import { configuredPorts } from '../plan/port-shift.js';
 import { listensOn, namesOf } from '../plan/shared-address.js';
@@ -71,12 +72,12 @@ function compare(site: Site, version: string, own: OwnFiles): Compared {
   const withoutFile = own.names.includes(name) ? [] : before;
   const after = files.has(join(version, name)) ? readPropertyFile(files, join(version, name)) : withoutFile;
   const valuesOf = (properties: readonly Property[]): Map<string, string | undefined> =>
-    new Map(properties.map((property) => [currentName(property.name), property.value?.trim()]));
+    new Map(properties.map((property) => [currentName(property.name), property.value && javaTrim(property.value)]));
   return { version, before, after, keys: differingKeys(valuesOf(before), valuesOf(after)) };
 }
 
 const writtenValues = (conf: LoadedConfiguration): ReadonlyMap<string, string | undefined> =>
-  new Map([...conf.settings().keys()].map((key) => [key, conf.untrimmed(key)?.trim()]));
+  new Map([...conf.settings().keys()].map((key) => [key, javaTrim(conf.untrimmed(key) ?? '')]));
 
 function unshifted({ plan }: Lab, value: string): string {
   return value.replace(/(?<![\w.-])([\w.-]+):(\d+)/g, (whole, name: string, port: string) => {

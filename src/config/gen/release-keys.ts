@@ -2,7 +2,7 @@
 
 export const HADOOP_KEY_CHANGES = {
   '2.10.2': {
-    boolean: `
+    'boolean': `
       adl.feature.ownerandgroup.enableupn dfs.balancer.keytab.enabled dfs.block.access.token.enable
       dfs.client.block.write.replace-datanode-on-failure.best-effort
       dfs.client.block.write.replace-datanode-on-failure.enable dfs.client.cache.drop.behind.reads
@@ -46,7 +46,7 @@ export const HADOOP_KEY_CHANGES = {
       io.skip.checksum.errors ipc.client.fallback-to-simple-auth-allowed ipc.client.low-latency ipc.client.ping
       ipc.client.tcpnodelay ipc.server.log.slow.rpc ipc.server.tcpnodelay nfs.allow.insecure.ports
       rpc.metrics.quantile.enable`,
-    class: `
+    'class': `
       dfs.block.replicator.classname dfs.data.transfer.saslproperties.resolver.class
       dfs.datanode.du.reserved.calculator dfs.datanode.fsdataset.factory dfs.datanode.fsdataset.volume.choosing.policy
       dfs.datanode.plugins dfs.datanode.ram.disk.replica.tracker dfs.namenode.hosts.provider.classname
@@ -56,7 +56,7 @@ export const HADOOP_KEY_CHANGES = {
       hadoop.security.group.mapping.ldap.ctx.factory.class hadoop.security.impersonation.provider.class
       hadoop.security.saslproperties.resolver.class hadoop.security.secure.random.impl
       hadoop.ssl.keystores.factory.class net.topology.impl net.topology.node.switch.mapping.impl`,
-    decimal: `
+    'decimal': `
       dfs.datanode.available-space-volume-choosing-policy.balanced-space-preference-fraction
       dfs.namenode.available-space-block-placement-policy.balanced-space-preference-fraction
       dfs.namenode.checkpoint.check.quiet-multiplier dfs.namenode.edit.log.autoroll.multiplier.threshold
@@ -65,14 +65,7 @@ export const HADOOP_KEY_CHANGES = {
       dfs.namenode.replqueue.threshold-pct dfs.namenode.retrycache.heap.percent dfs.namenode.safemode.threshold-pct
       dfs.namenode.write.stale.datanode.ratio fs.trash.checkpoint.interval
       hadoop.security.kms.client.encrypted.key.cache.low-watermark io.mapfile.bloom.error.rate`,
-    duration: `
-      dfs.client.failover.observer.probe.retry.period dfs.datanode.disk.check.min.gap dfs.datanode.disk.check.timeout
-      dfs.datanode.lock-reporting-threshold-ms dfs.datanode.outliers.report.interval dfs.ha.log-roll.period
-      dfs.ha.tail-edits.period dfs.ha.tail-edits.period.backoff-max dfs.ha.tail-edits.rolledits.timeout
-      dfs.lock.suppress.warning.interval dfs.namenode.safemode.extension dfs.qjm.operations.timeout
-      dfs.webhdfs.socket.connect-timeout dfs.webhdfs.socket.read-timeout hadoop.security.groups.shell.command.timeout
-      hadoop.service.shutdown.timeout`,
-    int: `
+    'int': `
       dfs.balancer.block-move.timeout dfs.balancer.max-no-move-interval dfs.block.invalidate.limit
       dfs.block.misreplication.processing.limit dfs.bytes-per-checksum dfs.client-write-packet-size
       dfs.client.block.write.locateFollowingBlock.initial.delay.ms dfs.client.block.write.locateFollowingBlock.retries
@@ -159,7 +152,7 @@ export const HADOOP_KEY_CHANGES = {
       ipc.maximum.data.length ipc.maximum.response.length ipc.ping.interval ipc.server.handler.queue.size
       ipc.server.listen.queue.size ipc.server.max.connections ipc.server.max.response.size
       ipc.server.read.connection-queue.size ipc.server.read.threadpool.size net.topology.script.number.args`,
-    long: `
+    'long': `
       dfs.balancer.max-iteration-time dfs.block.access.key.update.interval dfs.block.access.token.lifetime
       dfs.block.scanner.volume.bytes.per.second dfs.block.scanner.volume.join.timeout.ms
       dfs.blockreport.incremental.intervalMsec dfs.blockreport.initialDelay dfs.blockreport.intervalMsec
@@ -199,116 +192,124 @@ export const HADOOP_KEY_CHANGES = {
       hadoop.security.groups.cache.warn.after.ms hadoop.security.groups.negative-cache.secs
       hadoop.security.sasl.variablewhitelist.cache.secs hadoop.security.uid.cache.secs
       hadoop.shell.safely.delete.limit.num.files`,
-    number: `
+    'milliseconds': `
+      dfs.client.failover.observer.auto-msync-period dfs.client.failover.observer.probe.retry.period
+      dfs.datanode.disk.check.min.gap dfs.datanode.disk.check.timeout dfs.datanode.lock-reporting-threshold-ms
+      dfs.datanode.outliers.report.interval dfs.ha.tail-edits.period.backoff-max dfs.lock.suppress.warning.interval
+      dfs.namenode.safemode.extension dfs.qjm.operations.timeout dfs.webhdfs.socket.connect-timeout
+      dfs.webhdfs.socket.read-timeout hadoop.security.groups.shell.command.timeout`,
+    'number': `
       datanode.https.port dfs.balancer.dispatcherThreads dfs.balancer.getBlocks.size dfs.balancer.max-size-to-move
-      dfs.balancer.movedWinWidth dfs.balancer.moverThreads dfs.client.failover.observer.auto-msync-period
-      dfs.client.short.circuit.replica.stale.threshold.ms dfs.datanode.data.dir.perm dfs.datanode.du.reserved
-      dfs.datanode.du.reserved.pct dfs.default.chunk.view.size dfs.df.interval dfs.stream-buffer-size file.blocksize
-      file.bytes-per-checksum file.client-write-packet-size file.replication file.stream-buffer-size
-      fs.permissions.umask-mode ftp.blocksize ftp.bytes-per-checksum ftp.client-write-packet-size ftp.replication
-      ftp.stream-buffer-size hadoop.fuse.connection.timeout hadoop.fuse.timer.period hadoop.hdfs.configuration.version
-      hadoop.http.authentication.token.validity hadoop.http.cross-origin.max-age
-      hadoop.registry.zk.connection.timeout.ms hadoop.registry.zk.retry.ceiling.ms
+      dfs.balancer.movedWinWidth dfs.balancer.moverThreads dfs.client.short.circuit.replica.stale.threshold.ms
+      dfs.datanode.data.dir.perm dfs.datanode.du.reserved dfs.datanode.du.reserved.pct dfs.default.chunk.view.size
+      dfs.df.interval dfs.stream-buffer-size file.blocksize file.bytes-per-checksum file.client-write-packet-size
+      file.replication file.stream-buffer-size fs.permissions.umask-mode ftp.blocksize ftp.bytes-per-checksum
+      ftp.client-write-packet-size ftp.replication ftp.stream-buffer-size hadoop.fuse.connection.timeout
+      hadoop.fuse.timer.period hadoop.hdfs.configuration.version hadoop.http.authentication.token.validity
+      hadoop.http.cross-origin.max-age hadoop.registry.zk.connection.timeout.ms hadoop.registry.zk.retry.ceiling.ms
       hadoop.registry.zk.retry.interval.ms hadoop.registry.zk.retry.times hadoop.registry.zk.session.timeout.ms
       hadoop.security.group.mapping.ldap.connection.timeout.ms hadoop.security.group.mapping.ldap.read.timeout.ms
-      httpfs.buffer.size io.compression.codec.lzo.buffersize nfs.mountd.port nfs.rtmax nfs.server.port nfs.wtmax
-      s3.blocksize s3.bytes-per-checksum s3.client-write-packet-size s3.replication s3.stream-buffer-size
-      s3native.blocksize s3native.bytes-per-checksum s3native.client-write-packet-size s3native.replication
-      s3native.stream-buffer-size seq.io.sort.factor seq.io.sort.mb tfile.fs.input.buffer.size
+      hadoop.service.shutdown.timeout httpfs.buffer.size io.compression.codec.lzo.buffersize nfs.mountd.port nfs.rtmax
+      nfs.server.port nfs.wtmax s3.blocksize s3.bytes-per-checksum s3.client-write-packet-size s3.replication
+      s3.stream-buffer-size s3native.blocksize s3native.bytes-per-checksum s3native.client-write-packet-size
+      s3native.replication s3native.stream-buffer-size seq.io.sort.factor seq.io.sort.mb tfile.fs.input.buffer.size
       tfile.fs.output.buffer.size tfile.io.chunk.size`,
-    size: `
+    'seconds': `
+      dfs.ha.log-roll.period dfs.ha.tail-edits.period dfs.ha.tail-edits.rolledits.timeout`,
+    'set': `
+      dfs.datanode.data.dir dfs.ha.fencing.ssh.private-key-files dfs.internal.nameservices dfs.namenode.audit.loggers
+      dfs.namenode.checkpoint.dir dfs.namenode.checkpoint.edits.dir dfs.namenode.resource.checked.volumes
+      dfs.namenode.shared.edits.dir dfs.nameservices fs.protected.directories`,
+    'size': `
       dfs.balancer.getBlocks.min-block-size dfs.blocksize dfs.datanode.balance.bandwidthPerSec`,
-    text: `
-      dfs.balancer.address dfs.balancer.kerberos.principal dfs.balancer.keytab.file dfs.block.local-path-access.user
-      dfs.checksum.type dfs.client.block.write.replace-datanode-on-failure.policy dfs.client.context
+    'text': `
+      dfs.balancer.kerberos.principal dfs.balancer.keytab.file dfs.block.local-path-access.user
       dfs.client.failover.proxy.provider dfs.client.https.keystore.resource dfs.client.local.interfaces
-      dfs.client.replica.accessor.builder.classes dfs.client.retry.policy.spec dfs.cluster.administrators
-      dfs.data.transfer.protection dfs.datanode.address dfs.datanode.data.dir dfs.datanode.dns.interface
-      dfs.datanode.dns.nameserver dfs.datanode.hostname dfs.datanode.http.address dfs.datanode.https.address
-      dfs.datanode.info.port dfs.datanode.ipc.address dfs.datanode.kerberos.principal dfs.datanode.keytab.file
-      dfs.datanode.min.supported.namenode.version dfs.datanode.oob.timeout-ms
-      dfs.datanode.shared.file.descriptor.paths dfs.datanode.startup dfs.datatransfer.client.fixedwhitelist.file
-      dfs.datatransfer.client.variablewhitelist.file dfs.datatransfer.server.fixedwhitelist.file
-      dfs.datatransfer.server.variablewhitelist.file dfs.domain.socket.path
-      dfs.encrypt.data.overwrite.downstream.new.qop dfs.encrypt.data.transfer.algorithm
-      dfs.encrypt.data.transfer.cipher.suites dfs.ha.fencing.methods dfs.ha.fencing.ssh.private-key-files
-      dfs.ha.namenode.id dfs.ha.namenodes.EXAMPLENAMESERVICE dfs.hosts dfs.hosts.exclude
-      dfs.http.client.retry.policy.spec dfs.http.policy dfs.https.server.keystore.resource dfs.image.compression.codec
-      dfs.internal.nameservices dfs.journalnode.edits.dir dfs.journalnode.http-address dfs.journalnode.http-bind-host
-      dfs.journalnode.https-address dfs.journalnode.https-bind-host dfs.journalnode.kerberos.internal.spnego.principal
-      dfs.journalnode.kerberos.principal dfs.journalnode.keytab.file dfs.journalnode.rpc-address
-      dfs.journalnode.rpc-bind-host dfs.metrics.percentiles.intervals dfs.metrics.session-id
-      dfs.namenode.audit.log.debug.cmdlist dfs.namenode.audit.loggers dfs.namenode.backup.address
-      dfs.namenode.backup.dnrpc-address dfs.namenode.backup.http-address dfs.namenode.checkpoint.dir
-      dfs.namenode.checkpoint.edits.dir dfs.namenode.decommission.nodes.per.interval dfs.namenode.edits.dir
-      dfs.namenode.edits.dir.required dfs.namenode.edits.journal-plugin dfs.namenode.edits.journal-plugin.qjournal
-      dfs.namenode.http-address dfs.namenode.http-bind-host dfs.namenode.https-address dfs.namenode.https-bind-host
+      dfs.client.replica.accessor.builder.classes dfs.client.retry.policy.spec dfs.datanode.address
+      dfs.datanode.dns.interface dfs.datanode.dns.nameserver dfs.datanode.http.address dfs.datanode.https.address
+      dfs.datanode.ipc.address dfs.datanode.keytab.file dfs.datanode.shared.file.descriptor.paths
+      dfs.domain.socket.path dfs.ha.fencing.methods dfs.ha.namenode.id dfs.ha.namenodes.EXAMPLENAMESERVICE
+      dfs.http.client.retry.policy.spec dfs.journalnode.http-bind-host dfs.journalnode.https-bind-host
+      dfs.journalnode.kerberos.internal.spnego.principal dfs.journalnode.kerberos.principal
+      dfs.journalnode.keytab.file dfs.journalnode.rpc-bind-host dfs.metrics.percentiles.intervals
+      dfs.namenode.audit.log.debug.cmdlist dfs.namenode.backup.address dfs.namenode.backup.dnrpc-address
+      dfs.namenode.backup.http-address dfs.namenode.edits.dir dfs.namenode.edits.dir.required
+      dfs.namenode.edits.journal-plugin dfs.namenode.edits.journal-plugin.qjournal dfs.namenode.http-address
+      dfs.namenode.http-bind-host dfs.namenode.https-address dfs.namenode.https-bind-host
       dfs.namenode.inode.attributes.provider.bypass.users dfs.namenode.ip-proxy-users
-      dfs.namenode.kerberos.internal.spnego.principal dfs.namenode.kerberos.principal
-      dfs.namenode.kerberos.principal.pattern dfs.namenode.keytab.file dfs.namenode.legacy-oiv-image.dir
-      dfs.namenode.lifeline.rpc-address dfs.namenode.lifeline.rpc-bind-host
-      dfs.namenode.min.supported.datanode.version dfs.namenode.name.dir dfs.namenode.resource.checked.volumes
-      dfs.namenode.rpc-address dfs.namenode.rpc-address.auxiliary-ports dfs.namenode.rpc-bind-host
-      dfs.namenode.secondary.http-address dfs.namenode.secondary.https-address dfs.namenode.servicerpc-address
-      dfs.namenode.servicerpc-bind-host dfs.namenode.shared.edits.dir dfs.namenode.startup
-      dfs.namenode.top.windows.minutes dfs.nameservice.id dfs.nameservices dfs.permissions.superusergroup
-      dfs.secondary.namenode.kerberos.internal.spnego.principal dfs.secondary.namenode.kerberos.principal
-      dfs.secondary.namenode.keytab.file dfs.user.home.dir.prefix dfs.web.authentication.filter
-      dfs.web.authentication.kerberos.keytab dfs.web.authentication.kerberos.principal
-      dfs.web.authentication.simple.anonymous.allowed dfs.web.ugi dfs.webhdfs.acl.provider.permission.pattern
-      dfs.webhdfs.oauth2.client.id dfs.webhdfs.oauth2.refresh.url dfs.webhdfs.rest-csrf.browser-useragents-regex
-      dfs.webhdfs.rest-csrf.custom-header dfs.webhdfs.rest-csrf.methods-to-ignore
-      dfs.webhdfs.user.provider.user.pattern dfs.xframe.value fs.client.htrace.sampler.classes fs.default.name
-      fs.defaultFS fs.file.impl fs.homeDir fs.protected.directories ha.zookeeper.acl ha.zookeeper.auth
-      ha.zookeeper.parent-znode ha.zookeeper.quorum hadoop.common.configuration.version hadoop.home.dir
-      hadoop.htrace.span.receiver.classes hadoop.http.authentication.cookie.domain
+      dfs.namenode.kerberos.internal.spnego.principal dfs.namenode.kerberos.principal.pattern dfs.namenode.keytab.file
+      dfs.namenode.lifeline.rpc-address dfs.namenode.lifeline.rpc-bind-host dfs.namenode.name.dir
+      dfs.namenode.rpc-address.auxiliary-ports dfs.namenode.rpc-bind-host dfs.namenode.secondary.http-address
+      dfs.namenode.secondary.https-address dfs.namenode.servicerpc-address dfs.namenode.servicerpc-bind-host
+      dfs.namenode.top.windows.minutes dfs.secondary.namenode.kerberos.internal.spnego.principal
+      dfs.secondary.namenode.keytab.file dfs.webhdfs.oauth2.client.id dfs.webhdfs.oauth2.refresh.url
+      dfs.webhdfs.rest-csrf.browser-useragents-regex dfs.webhdfs.rest-csrf.custom-header
+      dfs.webhdfs.rest-csrf.methods-to-ignore dfs.xframe.value fs.client.htrace.sampler.classes fs.file.impl
+      fs.homeDir hadoop.home.dir hadoop.htrace.span.receiver.classes hadoop.http.authentication.cookie.domain
       hadoop.http.authentication.kerberos.keytab hadoop.http.authentication.kerberos.principal
       hadoop.http.authentication.signature.secret.file hadoop.http.authentication.type
       hadoop.http.cross-origin.allowed-headers hadoop.http.cross-origin.allowed-methods
-      hadoop.http.cross-origin.allowed-origins hadoop.http.staticuser.user hadoop.kerberos.kinit.command
-      hadoop.log.dir hadoop.metrics.init.mode hadoop.policy.file hadoop.proxyservers hadoop.registry.jaas.context
-      hadoop.registry.kerberos.realm hadoop.registry.system.acls hadoop.registry.zk.quorum hadoop.registry.zk.root
-      hadoop.rpc.protection hadoop.rpc.socket.factory.class.ClientProtocol hadoop.rpc.socket.factory.class.default
-      hadoop.security.auth_to_local hadoop.security.authentication hadoop.security.credential.provider.path
-      hadoop.security.credstore.java-keystore-provider.password-file hadoop.security.crypto.cipher.suite
+      hadoop.http.cross-origin.allowed-origins hadoop.kerberos.kinit.command hadoop.log.dir hadoop.metrics.init.mode
+      hadoop.policy.file hadoop.proxyservers hadoop.registry.jaas.context hadoop.registry.kerberos.realm
+      hadoop.registry.system.acls hadoop.registry.zk.quorum hadoop.registry.zk.root hadoop.rpc.protection
+      hadoop.rpc.socket.factory.class.ClientProtocol hadoop.security.credential.provider.path
       hadoop.security.crypto.codec.classes.EXAMPLECIPHERSUITE hadoop.security.crypto.codec.classes.aes.ctr.nopadding
+      hadoop.security.group.mapping.ldap.base hadoop.security.group.mapping.ldap.bind.password
+      hadoop.security.group.mapping.ldap.groupbase hadoop.security.group.mapping.ldap.ssl.keystore.password
+      hadoop.security.group.mapping.ldap.url hadoop.security.group.mapping.ldap.userbase
+      hadoop.security.group.mapping.providers hadoop.security.key.provider.path
+      hadoop.security.kms.client.failover.max.retries hadoop.security.service.user.name.key
+      hadoop.ssl.enabled.protocols hadoop.tmp.dir hadoop.token.files hadoop.user.group.metrics.percentiles.intervals
+      io.compression.codec.lzo.class io.seqfile.local.dir io.serializations net.topology.configured.node.mapping
+      nfs.dump.dir nfs.exports.allowed.hosts nfs.kerberos.principal nfs.keytab.file rpc.metrics.percentiles.intervals
+      security.client.datanode.protocol.acl security.client.protocol.acl security.datanode.lifeline.protocol.acl
+      security.datanode.protocol.acl security.get.user.mappings.protocol.acl security.ha.service.protocol.acl
+      security.inter.datanode.protocol.acl security.namenode.protocol.acl security.qjournal.service.protocol.acl
+      security.reconfiguration.protocol.acl security.refresh.callqueue.protocol.acl
+      security.refresh.generic.protocol.acl security.refresh.policy.protocol.acl
+      security.refresh.user.mappings.protocol.acl security.trace.protocol.acl security.zkfc.protocol.acl
+      ssl.server.keystore.keypassword ssl.server.keystore.location ssl.server.keystore.password
+      ssl.server.truststore.location ssl.server.truststore.password`,
+    'untrimmed': `
+      dfs.balancer.address dfs.checksum.type dfs.client.block.write.replace-datanode-on-failure.policy
+      dfs.client.context dfs.cluster.administrators dfs.data.transfer.protection dfs.datanode.hostname
+      dfs.datanode.info.port dfs.datanode.kerberos.principal dfs.datanode.min.supported.namenode.version
+      dfs.datanode.oob.timeout-ms dfs.datanode.startup dfs.datatransfer.client.fixedwhitelist.file
+      dfs.datatransfer.client.variablewhitelist.file dfs.datatransfer.server.fixedwhitelist.file
+      dfs.datatransfer.server.variablewhitelist.file dfs.encrypt.data.overwrite.downstream.new.qop
+      dfs.encrypt.data.transfer.algorithm dfs.encrypt.data.transfer.cipher.suites dfs.hosts dfs.hosts.exclude
+      dfs.http.policy dfs.https.server.keystore.resource dfs.image.compression.codec dfs.journalnode.edits.dir
+      dfs.journalnode.http-address dfs.journalnode.https-address dfs.journalnode.rpc-address dfs.metrics.session-id
+      dfs.namenode.decommission.nodes.per.interval dfs.namenode.kerberos.principal dfs.namenode.legacy-oiv-image.dir
+      dfs.namenode.min.supported.datanode.version dfs.namenode.rpc-address dfs.namenode.startup dfs.nameservice.id
+      dfs.permissions.superusergroup dfs.secondary.namenode.kerberos.principal dfs.user.home.dir.prefix
+      dfs.web.authentication.filter dfs.web.authentication.kerberos.keytab dfs.web.authentication.kerberos.principal
+      dfs.web.authentication.simple.anonymous.allowed dfs.web.ugi dfs.webhdfs.acl.provider.permission.pattern
+      dfs.webhdfs.user.provider.user.pattern fs.default.name fs.defaultFS ha.zookeeper.acl ha.zookeeper.auth
+      ha.zookeeper.parent-znode ha.zookeeper.quorum hadoop.common.configuration.version hadoop.http.staticuser.user
+      hadoop.rpc.socket.factory.class.default hadoop.security.auth_to_local hadoop.security.authentication
+      hadoop.security.credstore.java-keystore-provider.password-file hadoop.security.crypto.cipher.suite
       hadoop.security.crypto.jce.provider hadoop.security.crypto.jceks.key.serialfilter hadoop.security.dns.interface
-      hadoop.security.dns.nameserver hadoop.security.group.mapping.ldap.base
-      hadoop.security.group.mapping.ldap.bind.password hadoop.security.group.mapping.ldap.bind.password.file
+      hadoop.security.dns.nameserver hadoop.security.group.mapping.ldap.bind.password.file
       hadoop.security.group.mapping.ldap.bind.user hadoop.security.group.mapping.ldap.conversion.rule
-      hadoop.security.group.mapping.ldap.groupbase hadoop.security.group.mapping.ldap.posix.attr.gid.name
-      hadoop.security.group.mapping.ldap.posix.attr.uid.name hadoop.security.group.mapping.ldap.search.attr.group.name
-      hadoop.security.group.mapping.ldap.search.attr.member hadoop.security.group.mapping.ldap.search.attr.memberof
-      hadoop.security.group.mapping.ldap.search.filter.group hadoop.security.group.mapping.ldap.search.filter.user
-      hadoop.security.group.mapping.ldap.ssl.keystore hadoop.security.group.mapping.ldap.ssl.keystore.password
+      hadoop.security.group.mapping.ldap.posix.attr.gid.name hadoop.security.group.mapping.ldap.posix.attr.uid.name
+      hadoop.security.group.mapping.ldap.search.attr.group.name hadoop.security.group.mapping.ldap.search.attr.member
+      hadoop.security.group.mapping.ldap.search.attr.memberof hadoop.security.group.mapping.ldap.search.filter.group
+      hadoop.security.group.mapping.ldap.search.filter.user hadoop.security.group.mapping.ldap.ssl.keystore
       hadoop.security.group.mapping.ldap.ssl.keystore.password.file hadoop.security.group.mapping.ldap.ssl.truststore
-      hadoop.security.group.mapping.ldap.ssl.truststore.password.file hadoop.security.group.mapping.ldap.url
-      hadoop.security.group.mapping.ldap.userbase hadoop.security.group.mapping.providers
-      hadoop.security.java.secure.random.algorithm hadoop.security.kerberos.ticket.cache.path
-      hadoop.security.key.default.cipher hadoop.security.key.provider.path
-      hadoop.security.keystore.java-keystore-provider.password-file hadoop.security.kms.client.failover.max.retries
-      hadoop.security.random.device.file.path hadoop.security.sasl.fixedwhitelist.file
-      hadoop.security.sasl.variablewhitelist.file hadoop.security.sensitive-config-keys
-      hadoop.security.service.user.name.key hadoop.socks.server hadoop.ssl.client.conf hadoop.ssl.enabled.protocols
-      hadoop.ssl.hostname.verifier hadoop.ssl.server.conf hadoop.tmp.dir hadoop.token.files
-      hadoop.user.group.metrics.percentiles.intervals hadoop.user.group.static.mapping.overrides hadoop.util.hash.type
-      hadoop.zk.acl hadoop.zk.address hadoop.zk.auth io.compression.codec.bzip2.library io.compression.codec.lzo.class
-      io.compression.codecs io.seqfile.compression.type io.seqfile.local.dir io.serializations
-      net.topology.configured.node.mapping net.topology.dependency.script.file.name net.topology.script.file.name
-      net.topology.table.file.name nfs.dump.dir nfs.exports.allowed.hosts nfs.kerberos.principal nfs.keytab.file
-      rpc.metrics.percentiles.intervals security.client.datanode.protocol.acl security.client.protocol.acl
-      security.datanode.lifeline.protocol.acl security.datanode.protocol.acl security.get.user.mappings.protocol.acl
-      security.ha.service.protocol.acl security.inter.datanode.protocol.acl security.namenode.protocol.acl
-      security.qjournal.service.protocol.acl security.reconfiguration.protocol.acl
-      security.refresh.callqueue.protocol.acl security.refresh.generic.protocol.acl
-      security.refresh.policy.protocol.acl security.refresh.user.mappings.protocol.acl
-      security.service.authorization.default.acl security.service.authorization.default.acl.blocked
-      security.trace.protocol.acl security.zkfc.protocol.acl ssl.server.keystore.keypassword
-      ssl.server.keystore.location ssl.server.keystore.password ssl.server.truststore.location
-      ssl.server.truststore.password`,
+      hadoop.security.group.mapping.ldap.ssl.truststore.password.file hadoop.security.java.secure.random.algorithm
+      hadoop.security.kerberos.ticket.cache.path hadoop.security.key.default.cipher
+      hadoop.security.keystore.java-keystore-provider.password-file hadoop.security.random.device.file.path
+      hadoop.security.sasl.fixedwhitelist.file hadoop.security.sasl.variablewhitelist.file
+      hadoop.security.sensitive-config-keys hadoop.socks.server hadoop.ssl.client.conf hadoop.ssl.hostname.verifier
+      hadoop.ssl.server.conf hadoop.user.group.static.mapping.overrides hadoop.util.hash.type hadoop.zk.acl
+      hadoop.zk.address hadoop.zk.auth io.compression.codec.bzip2.library io.compression.codecs
+      io.seqfile.compression.type net.topology.dependency.script.file.name net.topology.script.file.name
+      net.topology.table.file.name security.service.authorization.default.acl
+      security.service.authorization.default.acl.blocked`,
   },
   '3.1.4': {
-    boolean: `
+    'boolean': `
       dfs.block.access.token.protobuf.enable dfs.data.transfer.server.tcpnodelay dfs.datanode.pmem.cache.recovery
       dfs.datatransfer.client.variableBlackList.enable dfs.datatransfer.server.variableBlackList.enable
       dfs.disk.balancer.enabled dfs.journalnode.enable.sync dfs.mover.keytab.enabled
@@ -317,18 +318,13 @@ export const HADOOP_KEY_CHANGES = {
       dfs.namenode.provided.enabled dfs.namenode.redundancy.considerLoad
       dfs.namenode.snapshotdiff.allow.snap-root-descendant dfs.provided.aliasmap.inmemory.enabled
       hadoop.http.sni.host.check.enabled ipc.client.bind.wildcard.addr`,
-    class: `
+    'class': `
       dfs.block.placement.ec.classname dfs.provided.aliasmap.class`,
-    decimal: `
+    'decimal': `
       dfs.datanode.ec.reconstruction.xmits.weight dfs.disk.balancer.plan.threshold.percent
       dfs.namenode.redundancy.considerLoad.factor dfs.namenode.reencrypt.throttle.limit.handler.ratio
       dfs.namenode.reencrypt.throttle.limit.updater.ratio dfs.namenode.storageinfo.defragment.ratio`,
-    duration: `
-      dfs.blockreport.initialDelay dfs.client.datanode-restart.timeout dfs.datanode.bp-ready.timeout
-      dfs.datanode.directoryscan.interval dfs.disk.balancer.plan.valid.interval dfs.heartbeat.interval
-      dfs.namenode.checkpoint.check.period dfs.namenode.checkpoint.period dfs.namenode.decommission.interval
-      dfs.namenode.redundancy.interval.seconds dfs.namenode.reencrypt.sleep.interval`,
-    int: `
+    'int': `
       dfs.client.read.shortcircuit.metrics.sampling.percentage dfs.client.read.striped.threadpool.size
       dfs.datanode.ec.reconstruction.stripedread.buffer.size dfs.datanode.ec.reconstruction.stripedread.timeout.millis
       dfs.datanode.ec.reconstruction.threads dfs.disk.balancer.max.disk.throughputInMBperSec
@@ -341,16 +337,18 @@ export const HADOOP_KEY_CHANGES = {
       dfs.provided.aliasmap.load.retries dfs.qjournal.http.open.timeout.ms dfs.qjournal.http.read.timeout.ms
       hadoop.http.acceptor.count hadoop.http.idle_timeout.ms hadoop.http.max.request.header.size
       hadoop.http.max.response.header.size hadoop.http.selector.count hadoop.http.socket.backlog.size`,
-    long: `
+    'long': `
       dfs.client.refresh.read-block-locations.ms dfs.datanode.peer.metrics.min.outlier.detection.samples
       dfs.datatransfer.client.variableBlackList.cache.secs dfs.datatransfer.server.variableBlackList.cache.secs
       dfs.disk.balancer.block.tolerance.percent dfs.disk.balancer.max.disk.errors
       dfs.edit.log.transfer.bandwidthPerSec dfs.ha.tail-edits.max-txns-per-lock dfs.journalnode.sync.interval
       dfs.namenode.storageinfo.defragment.interval.ms dfs.namenode.storageinfo.defragment.timeout.ms`,
-    number: `
+    'milliseconds': `
+      dfs.disk.balancer.plan.valid.interval dfs.namenode.reencrypt.sleep.interval`,
+    'number': `
       dfs.balancer.getBlocks.min-block-size dfs.journalnode.edits.dir.perm dfs.namenode.storage.dir.perm
       dfs.namenode.stripe.min`,
-    removed: `
+    'removed': `
       dfs.block.scanner.volume.join.timeout.ms dfs.client.deadnode.detection.deadnode.queue.max
       dfs.client.deadnode.detection.enabled dfs.client.deadnode.detection.probe.connection.timeout.ms
       dfs.client.deadnode.detection.probe.deadnode.interval.ms dfs.client.deadnode.detection.probe.deadnode.threads
@@ -366,48 +364,60 @@ export const HADOOP_KEY_CHANGES = {
       dfs.webhdfs.enabled hadoop.registry.rm.enabled io.native.lib.available s3.blocksize s3.bytes-per-checksum
       s3.client-write-packet-size s3.replication s3.stream-buffer-size s3native.blocksize s3native.bytes-per-checksum
       s3native.client-write-packet-size s3native.replication s3native.stream-buffer-size`,
-    text: `
-      dfs.checksum.combine.mode dfs.datanode.pmem.cache.dirs dfs.datatransfer.client.fixedBlackList.file
+    'seconds': `
+      dfs.blockreport.initialDelay dfs.client.datanode-restart.timeout dfs.ha.tail-edits.period.backoff-max
+      dfs.heartbeat.interval dfs.namenode.redundancy.interval.seconds`,
+    'set': `
+      dfs.ha.namenodes`,
+    'text': `
+      dfs.datanode.pmem.cache.dirs dfs.mover.kerberos.principal dfs.mover.keytab.file
+      dfs.namenode.ec.system.default.policy dfs.provided.aliasmap.inmemory.dnrpc-address ha.zookeeper.auth
+      hadoop.custom.tags hadoop.system.tags hadoop.zk.auth io.erasurecode.codec.rs-legacy.rawcoders
+      io.erasurecode.codec.rs.rawcoders io.erasurecode.codec.xor.rawcoders security.interqjournal.service.protocol.acl`,
+    'untrimmed': `
+      dfs.checksum.combine.mode dfs.datatransfer.client.fixedBlackList.file
       dfs.datatransfer.client.variableBlackList.file dfs.datatransfer.server.fixedBlackList.file
-      dfs.datatransfer.server.variableBlackList.file dfs.mover.address dfs.mover.kerberos.principal
-      dfs.mover.keytab.file dfs.namenode.ec.system.default.policy dfs.provided.aliasmap.inmemory.dnrpc-address
-      dfs.provided.aliasmap.inmemory.leveldb.dir dfs.provided.aliasmap.leveldb.path dfs.provided.aliasmap.text.codec
-      dfs.provided.aliasmap.text.delimiter dfs.provided.aliasmap.text.read.file dfs.provided.aliasmap.text.write.dir
-      dfs.provided.storage.id hadoop.custom.tags hadoop.http.temp.dir hadoop.security.auth_to_local.mechanism
-      hadoop.system.tags io.erasurecode.codec.hhxor io.erasurecode.codec.rs io.erasurecode.codec.rs-legacy.rawcoders
-      io.erasurecode.codec.rs.rawcoders io.erasurecode.codec.xor io.erasurecode.codec.xor.rawcoders
-      security.interqjournal.service.protocol.acl`,
+      dfs.datatransfer.server.variableBlackList.file dfs.mover.address dfs.provided.aliasmap.inmemory.leveldb.dir
+      dfs.provided.aliasmap.leveldb.path dfs.provided.aliasmap.text.codec dfs.provided.aliasmap.text.delimiter
+      dfs.provided.aliasmap.text.read.file dfs.provided.aliasmap.text.write.dir dfs.provided.storage.id
+      hadoop.http.temp.dir hadoop.security.auth_to_local.mechanism io.erasurecode.codec.hhxor io.erasurecode.codec.rs
+      io.erasurecode.codec.xor`,
+    'whole-seconds': `
+      dfs.datanode.bp-ready.timeout dfs.datanode.directoryscan.interval dfs.namenode.checkpoint.check.period
+      dfs.namenode.checkpoint.period dfs.namenode.decommission.interval`,
   },
   '3.2.4': {
-    boolean: `
+    'boolean': `
       dfs.datanode.ec.reconstruction.validation dfs.datanode.lock.fair dfs.datanode.lock.read.write.enabled
       dfs.namenode.audit.log.async.blocking dfs.namenode.caching.enabled
       dfs.namenode.corrupt.block.delete.immediately.enabled dfs.permissions.ContentSummary.subAccess
       dfs.provided.aliasmap.inmemory.server.log`,
-    duration: `
-      dfs.client.fsck.connect.timeout dfs.client.fsck.read.timeout dfs.datanode.lock-reporting-threshold-ms
-      dfs.datanode.processcommands.threshold`,
-    int: `
+    'int': `
       dfs.checksum.ec.socket-timeout dfs.datanode.fsdatasetasyncdisk.max.threads.per.volume
       dfs.namenode.audit.log.async.buffer.size dfs.storage.policy.satisfier.max.outstanding.paths
       dfs.storage.policy.satisfier.queue.limit dfs.storage.policy.satisfier.retry.max.attempts
       dfs.storage.policy.satisfier.work.multiplier.per.iteration ipc.server.purge.interval`,
-    long: `
+    'long': `
       dfs.block.scanner.volume.join.timeout.ms dfs.storage.policy.satisfier.datanode.cache.refresh.interval.ms
       dfs.storage.policy.satisfier.recheck.timeout.millis dfs.storage.policy.satisfier.self.retry.timeout.millis`,
-    number: `
+    'milliseconds': `
+      dfs.client.fsck.connect.timeout dfs.client.fsck.read.timeout dfs.datanode.lock-reporting-threshold-ms
+      dfs.datanode.processcommands.threshold`,
+    'number': `
       adl.http.timeout`,
-    removed: `
+    'removed': `
       dfs.image.string-tables.expanded dfs.namenode.storageinfo.defragment.interval.ms
       dfs.namenode.storageinfo.defragment.ratio dfs.namenode.storageinfo.defragment.timeout.ms dfs.namenode.stripe.min
       hadoop.ssl.enabled`,
-    text: `
-      dfs.provided.aliasmap.inmemory.rpc.bind-host dfs.storage.policy.satisfier.address
-      dfs.storage.policy.satisfier.kerberos.principal dfs.storage.policy.satisfier.keytab.file
-      dfs.storage.policy.satisfier.mode hadoop.tags.custom hadoop.tags.system`,
+    'text': `
+      dfs.provided.aliasmap.inmemory.rpc.bind-host dfs.storage.policy.satisfier.kerberos.principal
+      dfs.storage.policy.satisfier.keytab.file hadoop.tags.custom hadoop.tags.system`,
+    'untrimmed': `
+      dfs.provided.aliasmap.inmemory.dnrpc-address dfs.storage.policy.satisfier.address
+      dfs.storage.policy.satisfier.mode`,
   },
   '3.3.6': {
-    boolean: `
+    'boolean': `
       dfs.block.scanner.skip.recent.accessed dfs.client.deadnode.detection.enabled dfs.client.failover.resolve-needed
       dfs.client.failover.resolver.useFQDN dfs.client.ignore.namenode.default.kms.uri
       dfs.client.read.uri.cache.enabled dfs.client.read.use.cache.priority
@@ -421,16 +431,11 @@ export const HADOOP_KEY_CHANGES = {
       hadoop.kerberos.keytab.login.autorenewal.enabled hadoop.metrics.jvm.use-thread-mxbean
       hadoop.prometheus.endpoint.enabled ipc.[port_number].backoff.enable
       ipc.[port_number].decay-scheduler.backoff.responsetime.enable ipc.server.reuseaddr`,
-    class: `
+    'class': `
       dfs.datanode.httpserver.filter.handlers dfs.namenode.decommission.monitor.class`,
-    decimal: `
+    'decimal': `
       dfs.namenode.available-space-rack-fault-tolerant-block-placement-policy.balanced-space-preference-fraction`,
-    duration: `
-      dfs.balancer.service.interval dfs.client.server-defaults.validity.period.ms
-      dfs.datanode.replica.cache.expiry.time dfs.namenode.blockreport.max.lock.hold.time
-      dfs.namenode.gc.time.monitor.observation.window.ms dfs.namenode.gc.time.monitor.sleep.interval.ms
-      dfs.namenode.slowpeer.collect.interval`,
-    int: `
+    'int': `
       dfs.balancer.service.retries.on.exception dfs.batched.ls.limit dfs.client.block.reader.remote.buffer.size
       dfs.client.block.write.locateFollowingBlock.max.delay.ms dfs.client.deadnode.detection.probe.deadnode.threads
       dfs.client.deadnode.detection.probe.suspectnode.threads dfs.client.deadnode.detection.rpc.threads
@@ -442,42 +447,49 @@ export const HADOOP_KEY_CHANGES = {
       dfs.namenode.decommission.backoff.monitor.pending.blocks.per.lock
       dfs.namenode.decommission.backoff.monitor.pending.limit dfs.namenode.max.slowpeer.collect.nodes
       fs.creation.parallel.count fs.option.openfile.buffer.size ha.health-monitor.rpc.connect.max.retries`,
-    long: `
+    'long': `
       dfs.client.deadnode.detection.idle.sleep.ms dfs.client.deadnode.detection.probe.connection.timeout.ms
       dfs.client.deadnode.detection.probe.deadnode.interval.ms
       dfs.client.deadnode.detection.probe.suspectnode.interval.ms dfs.datanode.min.outlier.detection.disks
       dfs.datanode.min.outlier.detection.nodes dfs.datanode.slowdisk.low.threshold.ms
       dfs.datanode.slowpeer.low.threshold.ms ipc.server.metrics.update.runner.interval`,
-    number: `
+    'milliseconds': `
+      dfs.balancer.service.interval dfs.client.server-defaults.validity.period.ms
+      dfs.datanode.replica.cache.expiry.time dfs.namenode.blockreport.max.lock.hold.time
+      dfs.namenode.gc.time.monitor.observation.window.ms dfs.namenode.gc.time.monitor.sleep.interval.ms
+      dfs.namenode.slowpeer.collect.interval`,
+    'number': `
       ipc.[port_number].decay-scheduler.decay-factor ipc.[port_number].decay-scheduler.metrics.top.user.count
       ipc.[port_number].decay-scheduler.period-ms ipc.[port_number].scheduler.priority.levels
       ipc.[port_number].weighted-cost.handler ipc.[port_number].weighted-cost.lockexclusive
       ipc.[port_number].weighted-cost.lockfree ipc.[port_number].weighted-cost.lockshared
       ipc.[port_number].weighted-cost.response`,
-    removed: `
+    'removed': `
       dfs.datanode.info.port dfs.web.authentication.filter`,
-    size: `
+    'size': `
       dfs.client.cache.readahead dfs.datanode.available-space-volume-choosing-policy.balanced-space-threshold
       dfs.datanode.data.transfer.bandwidthPerSec dfs.datanode.data.write.bandwidthPerSec
       dfs.datanode.ec.reconstruct.read.bandwidthPerSec dfs.datanode.ec.reconstruct.write.bandwidthPerSec
       dfs.datanode.max.locked.memory dfs.image.transfer-bootstrap-standby.bandwidthPerSec
       dfs.image.transfer.bandwidthPerSec dfs.image.transfer.chunksize dfs.namenode.fs-limits.max-component-length
       dfs.namenode.fs-limits.max-xattr-size dfs.namenode.fs-limits.min-block-size dfs.namenode.resource.du.reserved`,
-    text: `
-      adl.ssl.channel.mode dfs.client.failover.resolver.impl dfs.datanode.replica.cache.root.dir
-      dfs.namenode.ip-proxy-users fs.iostatistics.logging.level fs.option.openfile.read.policy
-      hadoop.caller.context.separator hadoop.domainname.resolver.impl
+    'text': `
+      adl.ssl.channel.mode dfs.client.failover.resolver.impl dfs.namenode.ip-proxy-users
+      dfs.web.authentication.kerberos.principal dfs.web.authentication.simple.anonymous.allowed
+      fs.iostatistics.logging.level fs.option.openfile.read.policy hadoop.domainname.resolver.impl
       hadoop.http.authentication.kerberos.endpoint.whitelist hadoop.proxyuser
-      hadoop.security.group.mapping.ldap.bind.password.alias hadoop.security.group.mapping.ldap.bind.users
-      hadoop.security.resolver.impl hadoop.tokens hadoop.zk.kerberos.keytab hadoop.zk.kerberos.principal
-      hadoop.zk.server.principal io.compress.passthrough.extension ipc.[port_number].callqueue.impl
-      ipc.[port_number].cost-provider.impl ipc.[port_number].decay-scheduler.backoff.responsetime.thresholds
-      ipc.[port_number].decay-scheduler.thresholds ipc.[port_number].faircallqueue.multiplexer.weights
-      ipc.[port_number].identity-provider.impl ipc.[port_number].scheduler.impl rpc.metrics.timeunit
-      security.router.admin.protocol.acl`,
+      hadoop.security.group.mapping.ldap.bind.password.alias hadoop.security.group.mapping.ldap.bind.password.file
+      hadoop.security.group.mapping.ldap.bind.users hadoop.security.resolver.impl hadoop.tokens
+      io.compress.passthrough.extension ipc.[port_number].callqueue.impl ipc.[port_number].cost-provider.impl
+      ipc.[port_number].decay-scheduler.backoff.responsetime.thresholds ipc.[port_number].decay-scheduler.thresholds
+      ipc.[port_number].faircallqueue.multiplexer.weights ipc.[port_number].identity-provider.impl
+      ipc.[port_number].scheduler.impl security.router.admin.protocol.acl`,
+    'untrimmed': `
+      dfs.datanode.replica.cache.root.dir hadoop.caller.context.separator hadoop.ssl.enabled.protocols
+      hadoop.zk.kerberos.keytab hadoop.zk.kerberos.principal hadoop.zk.server.principal rpc.metrics.timeunit`,
   },
   '3.4.3': {
-    boolean: `
+    'boolean': `
       dfs.client.failover.lazy.resolved dfs.client.rbf.observer.read.enable
       dfs.client.write.recover.lease.on.close.exception dfs.datanode.lockmanager.trace
       dfs.datanode.nameservices.resolution-enabled dfs.datanode.same-disk-tiering.enabled
@@ -489,15 +501,12 @@ export const HADOOP_KEY_CHANGES = {
       hadoop.http.metrics.enabled hadoop.security.crypto.jce.provider.auto-add hadoop.zk.ssl.enabled
       io.erasurecode.codec.native.enabled ipc.[port_number].callqueue.overflow.trigger.failover ipc.backoff.enable
       ipc.callqueue.overflow.trigger.failover`,
-    decimal: `
+    'decimal': `
       dfs.datanode.reserve-for-archive.default.percentage dfs.journalnode.edit-cache-size.fraction
       dfs.pipeline.congestion.ratio`,
-    duration: `
-      dfs.balancer.getBlocks.hot-time-interval dfs.client.failover.namenode.ha-state.probe.timeout
-      dfs.datanode.lifeline.interval.seconds dfs.datanode.reconcile.blocks.batch.interval`,
-    enum: `
+    'enum': `
       dfs.storage.default.policy`,
-    int: `
+    'int': `
       dfs.client.congestion.backoff.max.time dfs.client.congestion.backoff.mean.time
       dfs.client.mark.slownode.as.badnode.threshold dfs.client.pipeline.recovery.max-retries
       dfs.data.transfer.max.packet.size dfs.datanode.reconcile.blocks.batch.size dfs.journalnode.handler.count
@@ -505,7 +514,7 @@ export const HADOOP_KEY_CHANGES = {
       dfs.namenode.block-placement.min-blocks-for.write dfs.namenode.edits.asynclogging.pending.queue.size
       dfs.namenode.remove.dead.datanode.batchnum dfs.namenode.snapshot.filesystem.limit
       dfs.storage.policy.satisfier.move.task.retry.max.attempts`,
-    long: `
+    'long': `
       dfs.datanode.directoryscan.max.notify.count
       dfs.datanode.round-robin-volume-choosing-policy.additional-available-space
       dfs.namenode.access-control-enforcer-reporting-threshold-ms dfs.namenode.block.deletion.lock.threshold.ms
@@ -513,49 +522,60 @@ export const HADOOP_KEY_CHANGES = {
       dfs.namenode.excess.redundancy.timeout-sec dfs.namenode.excess.redundancy.timeout.check.limit
       dfs.namenode.safemode.recheck.interval dfs.namenode.snapshot.deletion.ordered.gc.period.ms
       ipc.server.log.slow.rpc.threshold.ms`,
-    removed: `
+    'milliseconds': `
+      dfs.balancer.getBlocks.hot-time-interval dfs.client.failover.namenode.ha-state.probe.timeout
+      dfs.datanode.reconcile.blocks.batch.interval`,
+    'number': `
+      dfs.datanode.lifeline.interval.seconds`,
+    'removed': `
       dfs.datanode.lock-reporting-threshold-ms dfs.datanode.lock.read.write.enabled
       dfs.namenode.audit.log.async.blocking dfs.namenode.audit.log.async.buffer.size
       dfs.namenode.block.deletion.increment`,
-    size: `
+    'size': `
       dfs.datanode.data.read.bandwidthPerSec`,
-    text: `
-      dfs.client.output.stream.uniq.default.key dfs.datanode.nameservices.resolver.impl
-      dfs.datanode.same-disk-tiering.capacity-ratio.percentage dfs.namenode.edits.qjournals.resolver.impl
-      dfs.nodeplan.steps.supported.packages fs.obs.impl fs.option.openfile.ec.policy
-      hadoop.security.crypto.codec.classes.sm4.ctr.nopadding
-      hadoop.security.group.mapping.ldap.group.search.filter.pattern hadoop.security.openssl.engine.id
-      hadoop.zk.ssl.keystore.location hadoop.zk.ssl.keystore.password hadoop.zk.ssl.truststore.location
-      hadoop.zk.ssl.truststore.password ipc.[port_number].callqueue.capacity.weights
-      ipc.[port_number].decay-scheduler.service-users ipc.callqueue.impl ipc.cost-provider.impl
-      ipc.identity-provider.impl ipc.scheduler.impl`,
+    'text': `
+      dfs.datanode.nameservices.resolver.impl dfs.namenode.edits.qjournals.resolver.impl
+      dfs.nodeplan.steps.supported.packages fs.defaultFS fs.obs.impl
+      hadoop.security.crypto.codec.classes.sm4.ctr.nopadding hadoop.security.crypto.jce.provider
+      ipc.[port_number].callqueue.capacity.weights ipc.[port_number].decay-scheduler.service-users ipc.callqueue.impl
+      ipc.cost-provider.impl ipc.identity-provider.impl ipc.scheduler.impl`,
+    'untrimmed': `
+      dfs.client.output.stream.uniq.default.key dfs.datanode.same-disk-tiering.capacity-ratio.percentage
+      fs.option.openfile.ec.policy hadoop.security.group.mapping.ldap.group.search.filter.pattern
+      hadoop.security.openssl.engine.id hadoop.zk.ssl.keystore.location hadoop.zk.ssl.keystore.password
+      hadoop.zk.ssl.truststore.location hadoop.zk.ssl.truststore.password`,
   },
   '3.5.0': {
-    address: `
+    'address': `
       dfs.balancer.http-bind-host dfs.balancer.https-bind-host`,
-    boolean: `
+    'boolean': `
       dfs.balancer.httpserver.enabled dfs.journalnode.enable.sync.format
       dfs.namenode.checkpoint.parallel.upload.enabled dfs.namenode.random.node.order.enabled
       fs.hdfs.impl.disable.cache`,
-    class: `
+    'class': `
       dfs.namenode.lock.model.provider.class`,
-    duration: `
-      hadoop.security.hostname.cache.expire-interval.seconds`,
-    int: `
+    'int': `
       dfs.client.ec.write.failed.blocks.tolerated dfs.hosts.timeout dfs.namenode.edekcacheloader.max-retries
       hadoop.security.secret-manager.key-length`,
-    long: `
+    'long': `
       dfs.journalnode.edit-cache-size.bytes`,
-    text: `
+    'number': `
+      dfs.client.failover.observer.auto-msync-period`,
+    'removed': `
+      dfs.ha.namenodes`,
+    'text': `
       dfs.balancer.http-address dfs.balancer.https-address dfs.balancer.kerberos.internal.spnego.principal
-      hadoop.security.sasl.CustomizedCallbackHandler.class hadoop.security.sasl.mechanism
-      hadoop.security.secret-manager.key-generator.algorithm`,
+      hadoop.security.sasl.CustomizedCallbackHandler.class`,
+    'untrimmed': `
+      hadoop.security.sasl.mechanism hadoop.security.secret-manager.key-generator.algorithm`,
+    'whole-seconds': `
+      hadoop.security.hostname.cache.expire-interval.seconds`,
   },
 };
 
 export const ZOOKEEPER_KEY_CHANGES = {
   '3.8.4': {
-    boolean: `
+    'boolean': `
       zookeeper.DigestAuthenticationProvider.enabled zookeeper.admin.forceHttps zookeeper.admin.portUnification
       zookeeper.allowSaslFailedClients zookeeper.audit.enable zookeeper.client.portUnification
       zookeeper.clientTcpKeepAlive zookeeper.closeSessionTxn.enabled zookeeper.connection_throttle_weight_enabled
@@ -569,9 +589,9 @@ export const ZOOKEEPER_KEY_CHANGES = {
       zookeeper.pathStats.enabled zookeeper.request_stale_connection_check zookeeper.request_stale_latency_check
       zookeeper.request_throttle_drop_stale zookeeper.sasl.client zookeeper.sessionRequireClientSASLAuth
       zookeeper.snapshot.trust.empty zookeeper.tcpKeepAlive`,
-    decimal: `
+    'decimal': `
       zookeeper.pathStats.sampleRate zookeeper.snapshotSizeFactor`,
-    int: `
+    'int': `
       zookeeper.admin.httpVersion zookeeper.admin.idleTimeout zookeeper.admin.serverPort zookeeper.bitHashCacheSize
       zookeeper.commitLogCount zookeeper.commitProcessor.maxCommitBatchSize zookeeper.commitProcessor.maxReadBatchSize
       zookeeper.commitProcessor.numWorkerThreads zookeeper.connection_throttle_fill_count
@@ -593,14 +613,14 @@ export const ZOOKEEPER_KEY_CHANGES = {
       zookeeper.request_throttle_max_requests zookeeper.request_throttle_stall_time
       zookeeper.request_throttler.shutdownTimeout zookeeper.snapCount zookeeper.throttled_op_wait_time
       zookeeper.watcherCleanIntervalInSeconds zookeeper.watcherCleanThreadsNum zookeeper.watcherCleanThreshold`,
-    long: `
+    'long': `
       zookeeper.commitProcessor.shutdownTimeout zookeeper.flushDelay zookeeper.fsync.warningthresholdms
       zookeeper.kerberos.minReLoginTimeMs zookeeper.maxWriteQueuePollTime zookeeper.nio.shutdownTimeout
       zookeeper.observer.election.DelayMs zookeeper.observer.reconnectDelayMs zookeeper.pathStats.delay
       zookeeper.pathStats.initialDelay zookeeper.snapSizeLimitInKb zookeeper.txnLogSizeLimitInKb`,
-    number: `
+    'number': `
       zookeeper.request.timeout`,
-    text: `
+    'text': `
       zookeeper.4lw.commands.whitelist zookeeper.DigestAuthenticationProvider.digestAlg
       zookeeper.DigestAuthenticationProvider.superDigest zookeeper.SASLAuthenticationProvider.superPassword
       zookeeper.X509AuthenticationProvider.superUser zookeeper.admin.commandURL zookeeper.admin.serverAddress
@@ -618,13 +638,13 @@ export const ZOOKEEPER_KEY_CHANGES = {
       zookeeper.watchManagerName`,
   },
   '3.9.7': {
-    boolean: `
+    'boolean': `
       zookeeper.IPAuthenticationProvider.usexforwardedfor zookeeper.admin.needClientAuth
       zookeeper.admin.restore.enabled zookeeper.admin.snapshot.enabled zookeeper.client.certReload
       zookeeper.serializeLastProcessedZxid.enabled zookeeper.test.allowDiscontinuousProposals`,
-    int: `
+    'int': `
       zookeeper.admin.rateLimiterIntervalInMS zookeeper.multiRead.maxOps`,
-    long: `
+    'long': `
       zookeeper.kerberos.shutdownTimeoutMs zookeeper.multiRead.maxResponseBytes`,
   },
 };

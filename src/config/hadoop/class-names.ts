@@ -185,7 +185,7 @@ export function unknownClasses(conf: LoadedConfiguration, absent: readonly strin
     if (entry === undefined) return [];
     const { effect } = entry;
     const classes = entry.classes.filter((name) => !absent.includes(name));
-    return parseList(value.trim())
+    return parseList(value)
       .filter((className) => !classes.includes(className) && !className.includes('${'))
       .map((className) => {
         const meant = intendedClass(className, classes);

@@ -1,4 +1,4 @@
-import type { KeyType } from './key-types.js';
+import type { KeyType } from '../release-keys.js';
 
 /**
  * A loaded Hadoop configuration: `*-site.xml` over Hadoop 3.3.6's defaults, deprecated names mapped, `${...}` expanded

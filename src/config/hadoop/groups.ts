@@ -6,22 +6,19 @@ export type ReadFile = (path: string) => string | undefined;
 export type GroupsOf = (user: string) => readonly string[];
 
 export function groupsFrom(conf: Configuration, readFile: ReadFile): GroupsOf {
-  const fixed = staticGroups(conf.get('hadoop.user.group.static.mapping.overrides') ?? '');
+  const fixed = staticGroups(conf.getText('hadoop.user.group.static.mapping.overrides') ?? '');
   return (user) => fixed.get(user) ?? systemGroups(readFile, user);
 }
 
-/** `user=group,group;user=;`, as Groups.java reads it. */
+/** `user=group,group;user=;`, as Groups.java reads it: without trimming. */
 function staticGroups(text: string): ReadonlyMap<string, readonly string[]> {
   const map = new Map<string, readonly string[]>();
   for (const part of text.split(';')) {
     const [user, groups] = part.split('=');
-    if (user !== undefined && user.trim() !== '')
+    if (user !== undefined && user !== '')
       map.set(
-        user.trim(),
-        (groups ?? '')
-          .split(',')
-          .map((group) => group.trim())
-          .filter((group) => group !== ''),
+        user,
+        (groups ?? '').split(',').filter((group) => group !== ''),
       );
   }
   return map;

@@ -1,37 +1,28 @@
-/** How Hadoop parses the value of each key. The table is generated from the calls in Apache's bytecode. */
-import { KEYS_BY_TYPE } from './gen/key-types.js';
+/** How Hadoop parses the value of each key, according to the calls in Apache's bytecode (release-keys.ts). */
+import { HADOOP_RELEASE_KEYS, minorOf, type KeyType } from '../release-keys.js';
 import { withoutIds } from './key-scopes.js';
 
-/**
- * The getters of org.apache.hadoop.conf.Configuration that return a number:
- * - `int`, `long`, `size`, `decimal`: getInt, getLong, getLongBytes, and getFloat or getDouble.
- * - `milliseconds`, `seconds`: getTimeDuration, with the unit of a bare number.
- * - `whole-seconds`: getTimeDuration with a result in seconds, so that `1500ms` is one second.
- */
-export type NumberType = 'int' | 'long' | 'size' | 'decimal' | 'milliseconds' | 'seconds' | 'whole-seconds';
+/** The release that halab's roles follow. */
+const OWN_VERSION = '3.3.6';
 
-/** `set` is getTrimmedStringCollection, which drops repeated items. `untrimmed` is a plain get. */
-export type KeyType = NumberType | 'boolean' | 'set' | 'untrimmed';
+const DURATION_TYPES = ['milliseconds', 'seconds', 'whole-seconds'] as const;
+const NUMBER_TYPES = ['int', 'long', 'size', 'decimal', ...DURATION_TYPES] as const;
 
-/** By the key without ids. */
-export type KeyTypes = Readonly<Record<string, KeyType>>;
+export type NumberType = (typeof NUMBER_TYPES)[number];
 
-const TYPES: ReadonlyMap<string, KeyType> = new Map(
-  Object.entries(KEYS_BY_TYPE).flatMap(([type, keys]) => keys.map((key) => [key, type as KeyType] as const)),
-);
-
-/**
- * The type of a key, which may have a suffix, in Hadoop 3.3.6 or in the release that has `changed` some. Undefined for
- * trimmed text, and for a key that Hadoop parses in several ways.
- */
-export function keyTypeOf(key: string, changed: KeyTypes = {}): KeyType | undefined {
-  const declared = (name: string): KeyType | undefined =>
-    Object.hasOwn(changed, name) ? changed[name] : TYPES.get(name);
-  return declared(key) ?? declared(withoutIds(key));
-}
-
-export const isNumberType = (type: KeyType | undefined): type is NumberType =>
-  type !== undefined && type !== 'boolean' && type !== 'set' && type !== 'untrimmed';
+export const isNumberType = (type: KeyType | undefined): type is NumberType => NUMBER_TYPES.some((it) => it === type);
 
 /** Whether a value may have a unit of time, as in `10s`. */
-export const isDuration = (type: KeyType | undefined): boolean => type?.endsWith('seconds') === true;
+export const isDuration = (type: KeyType | undefined): boolean => DURATION_TYPES.some((it) => it === type);
+
+/**
+ * The type of a key, which may have ids as a suffix. A later `version` may have changed it. An earlier one is ignored:
+ * its integers count in the units of 3.3.6, and gen/release-gaps.ts lists the keys in which it accepts no unit.
+ */
+export function keyTypeOf(key: string, version = OWN_VERSION): KeyType | undefined {
+  const typeIn = (release: string): KeyType | undefined =>
+    HADOOP_RELEASE_KEYS.typeIn(release, key) ?? HADOOP_RELEASE_KEYS.typeIn(release, withoutIds(key));
+  const later = minorOf(version) > minorOf(OWN_VERSION) ? typeIn(version) : undefined;
+  // The generator misses a call whose key a later compiler concatenates with invokedynamic.
+  return later === undefined || later === 'number' ? typeIn(OWN_VERSION) : later;
+}

@@ -9,6 +9,8 @@ import { hasCode, LabError, messageOf } from '../../base/errors.js';
 import { checkLimit, limitError } from '../../base/limits.js';
 import type { Files } from '../files.js';
 import { javaTrim } from '../properties.js';
+import type { KeyType } from '../release-keys.js';
+import { firstStrayIn } from '../stray-characters.js';
 import type { Configuration } from './contract.js';
 import { CODE_DEFAULTS } from './defaults.js';
 import { currentName } from './deprecated.js';
@@ -17,7 +19,7 @@ import { CORE_DEFAULTS } from './gen/core-default.js';
 import { HDFS_DEFAULTS } from './gen/hdfs-default.js';
 import type { ImageEnv } from './image-env.js';
 import { withoutIds } from './key-scopes.js';
-import { isDuration, isNumberType, keyTypeOf, type KeyType, type KeyTypes, type NumberType } from './key-types.js';
+import { isDuration, isNumberType, keyTypeOf, type NumberType } from './key-types.js';
 import { RANGES } from './ranges.js';
 import { NUMBER_SYNTAX, parseBoolean, parseList, parseNumber } from './values.js';
 import { readPropertyFile, type Property } from './xml.js';
@@ -73,8 +75,8 @@ export interface LoadOptions {
 export interface ReleaseDefaults {
   readonly core: Readonly<Record<string, string | null>>;
   readonly hdfs: Readonly<Record<string, string | null>>;
-  /** The keys that the release reads with another getter, or that 3.3.6 does not read. */
-  readonly types?: KeyTypes;
+  /** Selects the types of the keys. */
+  readonly version?: string;
 }
 
 /** The source of a value that was set with `-D`, `-fs` or `-jt`. */
@@ -279,7 +281,7 @@ class Loaded implements LoadedConfiguration {
   }
 
   typeOf(key: string): KeyType | undefined {
-    return keyTypeOf(currentName(key), this.#defaults?.types);
+    return keyTypeOf(currentName(key), this.#defaults?.version);
   }
 
   systemProperty(name: string): string | undefined {
@@ -304,7 +306,8 @@ class Loaded implements LoadedConfiguration {
   }
 
   getDecimal(key: string): number {
-    return this.#number(key, 'decimal');
+    // Not by the key's type: a client reads fs.trash.interval as a float, and a NameNode as a long.
+    return this.#parsed(key, (text) => parseNumber(text, 'decimal'), NUMBER_SYNTAX.decimal);
   }
 
   getTimeMs(key: string): number {
@@ -434,7 +437,11 @@ class Loaded implements LoadedConfiguration {
       });
     }
     const value = parse(text);
-    if (value === undefined) throw this.#bad(key, `"${text}" is not ${what}`, `set it to ${what}`);
+    if (value === undefined) {
+      const stray = firstStrayIn(text);
+      const reason = stray === undefined ? '' : `: it contains ${stray.name}`;
+      throw this.#bad(key, `"${text}" is not ${what}${reason}`, stray?.remedy ?? `set it to ${what}`);
+    }
     const [least = -Infinity, most = Infinity] = RANGES[currentName(key)] ?? [];
     if (typeof value === 'number' && (value < least || value > most)) {
       const [bound, size] = value < least ? [least, 'minimum'] : [most, 'maximum'];

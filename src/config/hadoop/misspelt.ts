@@ -6,10 +6,14 @@ import { ID_KEYS } from './key-scopes.js';
 import type { LoadedConfiguration } from './load.js';
 import { isHadoopKey, namesLike, splitKey, splitsOf, suffixesOf, type SplitKey } from './names.js';
 import { suffixed } from './nameservice.js';
+import { strayWarnings, visibleName } from './stray-settings.js';
 
 export interface JudgedKey extends SplitKey {
-  /** `ignored-id`: the name takes no id. `unknown-id`: it takes one, but the suffix is not among the ids. */
-  readonly verdict: 'known' | 'ignored-id' | 'unknown-id' | 'misspelt' | 'unknown';
+  /**
+   * `ignored-id`: the name takes no id. `unknown-id`: it takes one, but the suffix is not among the ids.
+   * `stray`: the key has a character that an editor does not show, which stray-settings.ts reports.
+   */
+  readonly verdict: 'known' | 'stray' | 'ignored-id' | 'unknown-id' | 'misspelt' | 'unknown';
   /** The whole key that was probably intended. */
   readonly meant?: string | undefined;
 }
@@ -18,6 +22,7 @@ const idKeysNear = spellingIndex(ID_KEYS);
 
 /** `ids` are the suffixes that the cluster defines, if they are known. */
 export function judgeKey(key: string, ids: readonly string[] = []): JudgedKey {
+  if (visibleName(key) !== key) return { name: key, suffix: '', verdict: 'stray', meant: visibleName(key) };
   const split = splitKey(key, ids);
   if (isHadoopKey(split.name))
     return { ...split, verdict: ids.includes(split.suffix) && !ID_KEYS.includes(split.name) ? 'ignored-id' : 'known' };
@@ -57,13 +62,14 @@ export function changedBy(conf: LoadedConfiguration, key: string, meant: string 
   return splitKey(meant, suffixesOf(conf)).name;
 }
 
-/** A warning for each misspelt key of the configuration. */
+/** A warning for each misspelt key of the configuration, and for each stray character. */
 export function misspelt(conf: LoadedConfiguration): readonly string[] {
   const settings = conf.settings();
-  return judgeKeys(conf).flatMap(({ key, verdict, meant }) => {
-    if (meant === undefined) return [];
+  const typos = judgeKeys(conf).flatMap(({ key, verdict, meant }) => {
+    if (meant === undefined || verdict === 'stray') return [];
     // The id may also be that of a NameNode that was removed, or of a nameservice that the lab leaves out.
     if (verdict === 'unknown-id' && (settings.has(meant) || conf.sourceOf('dfs.nameservices') === THE_LAB)) return [];
     return [`${conf.sourceOf(key)}: ${key}: unknown Hadoop key; did you mean ${meant}?`];
   });
+  return [...strayWarnings(conf), ...typos];
 }

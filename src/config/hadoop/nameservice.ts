@@ -375,3 +375,27 @@ export function zooKeeperQuorum(
 /** Whether the key of exactly this NameNode has a value. */
 export const hasRpcAddress = (conf: Configuration, nameservice: string, nameNodeId: string): boolean =>
   !!conf.get(suffixed('dfs.namenode.rpc-address', nameservice, nameNodeId));
+
+/**
+ * The key of the address at which DataNodes and ZKFCs reach a NameNode, if any is set. Only the full suffix counts:
+ * with HA, the plain dfs.namenode.servicerpc-address opens a port that they do not use.
+ */
+export function serviceAddressKey(conf: Configuration, nameservice: string, nameNodeId?: string): string | undefined {
+  return ['dfs.namenode.servicerpc-address', 'dfs.namenode.rpc-address']
+    .map((key) => suffixed(key, nameservice, nameNodeId))
+    .find((key) => conf.get(key));
+}
+
+/** NameNode.initializeGenericKeys makes a URI of the untrimmed address. Throws LabError `BAD_CONFIG` where that fails. */
+export function checkRpcAddress(conf: Configuration, nameservice?: string, nameNodeId?: string): void {
+  const key = keySet(conf, 'dfs.namenode.rpc-address', nameservice, nameNodeId);
+  if (conf.getText(key) === conf.get(key)) return;
+  throw new LabError(
+    'BAD_CONFIG',
+    `${conf.sourceOf(key)}: ${key}: Hadoop does not accept white space in this address`,
+    {
+      remedy: 'Write the value without spaces or line breaks around it.',
+      data: { key },
+    },
+  );
+}

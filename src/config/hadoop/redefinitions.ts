@@ -1,5 +1,6 @@
 /** Keys that get different values where several ConfigMaps or env files are read as one site file. */
 import { LabError } from '../../base/errors.js';
+import { javaTrim } from '../properties.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import { currentName } from './deprecated.js';
 import { parseList } from './values.js';
@@ -13,7 +14,7 @@ export interface Redefinition {
 
 export const placeOf = ({ file, line }: Property): string => `${file}: line ${line}`;
 
-const textOf = ({ value = '' }: Property): string => value.trim();
+const textOf = ({ value = '' }: Property): string => javaTrim(value);
 
 export function redefinitionsIn(properties: readonly Property[]): readonly Redefinition[] {
   const last = new Map<string, Property>();

@@ -8,4 +8,4 @@ const AUTOMATIC_FAILOVER = 'dfs.ha.automatic-failover.enabled';
 
 /** The scripts compare the output of `getconf -confKey`, in lower case, with `true`. */
 export const scriptsStartZkfcs = (conf: Configuration): boolean =>
-  conf.get(AUTOMATIC_FAILOVER)?.trim().toLowerCase() === 'true';
+  conf.get(AUTOMATIC_FAILOVER)?.toLowerCase() === 'true';

@@ -54,7 +54,7 @@ export function pathOf(text: string): string {
 
 /** `[SSD]file:///a`. A DataNode decodes no escapes. */
 export function volumeOf(text: string): { readonly tag: string; readonly uri: string; readonly path: string } {
-  const [, tag = '', uri = ''] = /^(?:\[(\w*)\])?\s*(.*)$/.exec(text) ?? [];
+  const [, tag = '', uri = ''] = /^(?:\[(\w*)\])?[\t-\r ]*(.*)$/.exec(text) ?? [];
   return { tag, uri, path: withoutScheme(uri) };
 }
 

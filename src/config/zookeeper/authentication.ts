@@ -3,7 +3,7 @@
  * ProviderRegistry, AuthenticationHelper and SaslServerCallbackHandler, where they read their settings.
  */
 import { getHashes } from 'node:crypto';
-import type { JavaProperty } from '../properties.js';
+import { javaTrim, type JavaProperty } from '../properties.js';
 import { AUTHENTICATION_DEFAULTS, type AuthenticationConfig, type QuorumAuthConfig } from '../quorum-peer-config.js';
 import { JAAS_PROPERTY, jaasSection } from './jaas.js';
 import type { Settings } from './settings.js';
@@ -43,7 +43,7 @@ export function authenticationOf({ properties }: ZooFile, settings: Settings): A
 }
 
 function words(text: string | undefined): readonly string[] {
-  return text === undefined ? [] : text.split(',').map((word) => word.trim());
+  return text === undefined ? [] : text.split(',').map(javaTrim);
 }
 
 function schemesOf(settings: Settings, hasSecurePort: boolean): readonly string[] {

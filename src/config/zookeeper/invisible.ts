@@ -3,19 +3,23 @@
  * key or value. The lab does the same, so that a rehearsal matches production, and names the cause.
  */
 import { javaTrim, type JavaProperty } from '../properties.js';
-
-/** The UTF-8 bytes of each character, read as ISO 8859-1. */
-const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf';
-const NO_BREAK_SPACE = '\u00c2\u00a0';
+import { firstStrayIn, withoutStrays } from '../stray-characters.js';
 
 export interface Invisible {
   readonly problem: string;
   readonly remedy: string;
 }
 
-/** The key as an editor shows it. */
+/** Text that was read byte by byte, as its author sees it. */
+export function readable(text: string): string {
+  if (!/[\x80-\xff]/.test(text) || /[^\0-\xff]/.test(text)) return text;
+  const found = Buffer.from(text, 'latin1').toString('utf8');
+  return found.includes('\ufffd') ? text : found;
+}
+
+/** The key as an editor shows it. After a stray separator, ZooKeeper's key includes the value, which is cut off. */
 export function visibleKey({ key }: JavaProperty): string {
-  return javaTrim(key.replace(BYTE_ORDER_MARK, '').replaceAll(NO_BREAK_SPACE, ' '));
+  return firstStrayIn(readable(key)) === undefined ? key : javaTrim(withoutStrays(readable(key))).split(/[=: ]/)[0]!;
 }
 
 /** Whether the line is a comment or empty, apart from invisible characters. It has no effect either way. */
@@ -26,14 +30,18 @@ export function isHiddenComment(property: JavaProperty): boolean {
 
 export function invisibleIn(property: JavaProperty): Invisible | undefined {
   const key = visibleKey(property) || 'this line';
-  if (property.key.startsWith(BYTE_ORDER_MARK))
+  if (readable(property.key).startsWith('\ufeff'))
     return {
       problem: `a byte order mark hides ${key} from ZooKeeper`,
       remedy: 'save the file as UTF-8 without a byte order mark',
     };
-  const remedy = 'replace the no-break space (U+00A0) with an ordinary space';
-  if (property.key.includes(NO_BREAK_SPACE)) return { problem: `a no-break space hides ${key} from ZooKeeper`, remedy };
-  if (property.raw.includes(NO_BREAK_SPACE))
-    return { problem: `the value of ${key} contains a no-break space`, remedy };
-  return undefined;
+  const inKey = firstStrayIn(readable(property.key));
+  if (inKey) return { problem: `${inKey.name} hides ${key} from ZooKeeper`, remedy: inKey.remedy };
+  const inValue = firstStrayIn(readable(property.raw));
+  return inValue && { problem: `the value of ${key} contains ${inValue.name}`, remedy: inValue.remedy };
+}
+
+export function invisibleWarning(property: JavaProperty): string | undefined {
+  const found = invisibleIn(property);
+  return found && `${property.file}: line ${property.line}: ${found.problem}; ${found.remedy}`;
 }

@@ -9,6 +9,7 @@ import type { Endpoint } from '../../base/endpoint.js';
 import { belowRoot } from '../../base/below-root.js';
 import { LabError } from '../../base/errors.js';
 import { withJavaException } from '../../base/java-exception.js';
+import { javaTrim } from '../properties.js';
 import {
   quorumPeerConfig,
   QUORUM_PEER_DEFAULTS,
@@ -169,18 +170,18 @@ function propertiesOf(settings: Settings, syncEnabled: boolean): Partial<QuorumP
       1,
       settings.integer('znode.container.maxPerMinute', QUORUM_PEER_DEFAULTS.containersPerMinute),
     ),
-    containerUnusedMs: Math.max(0, settings.integer('znode.container.maxNeverUsedIntervalMs', 0)),
+    containerUnusedMs: Math.max(0, settings.long('znode.container.maxNeverUsedIntervalMs', 0)),
     digestEnabled: settings.flag('zookeeper.digest.enabled', true),
     closeSessionTxnEnabled: settings.flag('zookeeper.closeSessionTxn.enabled', true),
     quorumCnxnTimeoutMs: Math.max(0, settings.integer('zookeeper.quorumCnxnTimeoutMs', 0)),
     forceSync: settings.get('zookeeper.forceSync') !== 'no',
     snapSizeLimitBytes:
-      1024 * settings.integer('zookeeper.snapSizeLimitInKb', QUORUM_PEER_DEFAULTS.snapSizeLimitBytes / 1024),
-    txnLogSizeLimitBytes: limit(1024 * settings.integer('zookeeper.txnLogSizeLimitInKb', 0)),
-    preAllocBytes: Math.max(0, 1024 * settings.integer('zookeeper.preAllocSize', QUORUM_PEER_DEFAULTS.preAllocBytes)),
-    fsyncWarningMs: settings.integer(
+      1024 * settings.long('zookeeper.snapSizeLimitInKb', QUORUM_PEER_DEFAULTS.snapSizeLimitBytes / 1024),
+    txnLogSizeLimitBytes: limit(1024 * settings.long('zookeeper.txnLogSizeLimitInKb', 0)),
+    preAllocBytes: Math.max(0, 1024 * settings.decimal('zookeeper.preAllocSize', QUORUM_PEER_DEFAULTS.preAllocBytes)),
+    fsyncWarningMs: settings.long(
       'zookeeper.fsync.warningthresholdms',
-      settings.integer('fsync.warningthresholdms', QUORUM_PEER_DEFAULTS.fsyncWarningMs),
+      settings.long('fsync.warningthresholdms', QUORUM_PEER_DEFAULTS.fsyncWarningMs),
     ),
     readOnlyEnabled,
     autoCreateDb: settings.flag('zookeeper.db.autocreate', true),
@@ -206,7 +207,7 @@ function fourLetterWords(text: string | undefined, readOnlyEnabled: boolean): re
   const always = readOnlyEnabled ? ['srvr', 'isro'] : ['srvr'];
   const words = (text ?? '')
     .split(',')
-    .map((word) => word.trim())
+    .map(javaTrim)
     .filter((word) => word !== '');
   return [...words, ...always.filter((word) => !words.includes(word))];
 }

@@ -5,7 +5,7 @@
  */
 import type { LabError } from '../../base/errors.js';
 import { javaHost, splitHostPort } from '../../base/host-port.js';
-import type { JavaProperty } from '../properties.js';
+import { javaTrim, type JavaProperty } from '../properties.js';
 import type { PeerAddress, QuorumServer } from '../quorum-peer-config.js';
 import { bad, parseLong } from './values.js';
 
@@ -48,7 +48,7 @@ function parseAddress(
   if (quorumPort === electionPort)
     throw bad(property, `the quorum port and the election port are both ${quorumPort}`, 'give each a port of its own');
   return {
-    address: { host: javaHost(host.trim()), quorumPort, electionPort },
+    address: { host: javaHost(javaTrim(host)), quorumPort, electionPort },
     role: role === undefined ? undefined : roleOf(property, role),
   };
 }
@@ -85,7 +85,7 @@ function portOf(property: JavaProperty, text: string, remedy: string): number {
 }
 
 function roleOf(property: JavaProperty, text: string): QuorumServer['type'] {
-  const role = text.trim().toLowerCase();
+  const role = javaTrim(text).toLowerCase();
   if (role === 'observer' || role === 'participant') return role;
   throw bad(property, `"${text}" is not a valid role`, 'write observer or participant, or leave it out');
 }

@@ -4,7 +4,8 @@
  * read as Integer.getInteger and its like read them: what is no number is as good as not there, and a warning says so.
  */
 import type { LabError } from '../../base/errors.js';
-import type { JavaProperty } from '../properties.js';
+import { parseNumber } from '../hadoop/values.js';
+import { javaTrim, type JavaProperty } from '../properties.js';
 import type { SystemProperties } from './jvm-flags.js';
 import { askWhetherMeant, findFileKey, findProperty, ignoredKeyWarning, meantProperty } from './keys.js';
 import { bad, integer, parseLong, placeOf } from './values.js';
@@ -57,29 +58,24 @@ export class Settings {
 
   /** Integer.getInteger. */
   integer(name: string, fallback: number): number {
-    const property = this.#properties.get(name);
-    if (property === undefined) return fallback;
-    const number = decode(property.value);
-    if (number !== undefined && BigInt.asIntN(32, number) === number) return Number(number);
-    this.#notANumber(property, fallback);
-    return fallback;
+    return this.#whole(name, fallback, decode, 32);
+  }
+
+  /** Long.getLong. */
+  long(name: string, fallback: number): number {
+    return this.#whole(name, fallback, decode, 64);
   }
 
   /** Integer.parseInt in a try: decimal digits only. */
   decimal(name: string, fallback: number): number {
-    const property = this.#properties.get(name);
-    if (property === undefined) return fallback;
-    const number = parseLong(property.value);
-    if (number !== undefined && BigInt.asIntN(32, number) === number) return Number(number);
-    this.#notANumber(property, fallback);
-    return fallback;
+    return this.#whole(name, fallback, parseLong, 32);
   }
 
   /** Double.parseDouble in a try, up to 1. */
   share(name: string, fallback: number): number {
     const property = this.#properties.get(name);
     if (property === undefined) return fallback;
-    const number = property.value.trim() === '' ? Number.NaN : Number(property.value);
+    const number = parseNumber(javaTrim(property.value), 'decimal') ?? Number.NaN;
     if (number <= 1) return number;
     this.warnings.push(`${placeOf(property)}: "${property.value}" is not a number of at most 1; ${fallback} is used`);
     return fallback;
@@ -91,8 +87,13 @@ export class Settings {
     return property === undefined ? fallback : integer(property);
   }
 
-  #notANumber(property: JavaProperty, fallback: number): void {
+  #whole(name: string, fallback: number, parse: (text: string) => bigint | undefined, bits: 32 | 64): number {
+    const property = this.#properties.get(name);
+    if (property === undefined) return fallback;
+    const number = parse(property.value);
+    if (number !== undefined && BigInt.asIntN(bits, number) === number) return Number(number);
     this.warnings.push(`${placeOf(property)}: "${property.value}" is not a number; ${fallback} is used`);
+    return fallback;
   }
 
   /** Boolean.getBoolean: everything but "true" is false. */

@@ -2,26 +2,28 @@
  * How much at a time a server takes from clients and observers. Mirrors how BlueThrottle, RequestThrottler,
  * ZooKeeperServer, LearnerMaster and Observer read it.
  */
+import { parseNumber } from '../hadoop/values.js';
+import { javaTrim } from '../properties.js';
 import { THROTTLE_DEFAULTS } from '../throttle-config.js';
 import type { ConnectionThrottleConfig, RequestThrottleConfig, Throttles } from '../throttle-config.js';
 import type { Settings } from './settings.js';
 
 export function throttlesOf(settings: Settings): Throttles {
   const usual = THROTTLE_DEFAULTS.observerThrottle;
-  const delayMs = settings.integer('zookeeper.flushDelay', 0);
+  const delayMs = settings.long('zookeeper.flushDelay', 0);
   return {
     connectionThrottle: connectionThrottleOf(settings),
     requestThrottle: requestThrottleOf(settings),
     flush: {
       delayMs,
-      pollMs: settings.integer('zookeeper.maxWriteQueuePollTime', Math.trunc(delayMs / 3)),
+      pollMs: settings.long('zookeeper.maxWriteQueuePollTime', Math.trunc(delayMs / 3)),
       batchTxns: settings.integer('zookeeper.maxBatchSize', THROTTLE_DEFAULTS.flush.batchTxns),
     },
     observerThrottle: {
       snapSyncs: syncsOf(settings, 'zookeeper.leader.maxConcurrentSnapSyncs', usual.snapSyncs),
       diffSyncs: syncsOf(settings, 'zookeeper.leader.maxConcurrentDiffSyncs', usual.diffSyncs),
-      reconnectDelayMs: settings.integer('zookeeper.observer.reconnectDelayMs', usual.reconnectDelayMs),
-      electionDelayMs: settings.integer('zookeeper.observer.election.DelayMs', usual.electionDelayMs),
+      reconnectDelayMs: settings.long('zookeeper.observer.reconnectDelayMs', usual.reconnectDelayMs),
+      electionDelayMs: settings.long('zookeeper.observer.election.DelayMs', usual.electionDelayMs),
     },
   };
 }
@@ -57,8 +59,8 @@ function connectionThrottleOf(settings: Settings): ConnectionThrottleConfig {
   const fraction = (key: string, usual: number): number => {
     const text = settings.get(name(key));
     if (text === undefined) return usual;
-    const value = Number(text);
-    if (text.trim() !== '' && Number.isFinite(value)) return value;
+    const value = parseNumber(javaTrim(text), 'decimal');
+    if (value !== undefined) return value;
     throw settings.refusal(name(key), `"${text}" is not a number`, 'write a fraction, for example 0.02');
   };
   const weight = (key: string, usual: number, least: number): number => {

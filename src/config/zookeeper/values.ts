@@ -5,7 +5,7 @@
 import { LabError } from '../../base/errors.js';
 import type { JavaProperty } from '../properties.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
-import { invisibleIn } from './invisible.js';
+import { invisibleIn, readable } from './invisible.js';
 
 /** ExitCode.INVALID_INVOCATION: a configuration that is refused. */
 const INVALID_INVOCATION = 2;
@@ -30,13 +30,6 @@ export function bad(property: JavaProperty, problem: string, remedy: string): La
 /** Behind a value it is none: Java takes it for a part of the value. */
 export function hasComment({ raw }: JavaProperty): boolean {
   return /\s#/.test(raw);
-}
-
-/** What was read byte by byte, as whoever wrote it sees it. */
-function readable(text: string): string {
-  if (!/[\x80-\xff]/.test(text) || /[^\0-\xff]/.test(text)) return text;
-  const found = Buffer.from(text, 'latin1').toString('utf8');
-  return found.includes('\ufffd') ? text : found;
 }
 
 /** For what no single line is to blame for. */

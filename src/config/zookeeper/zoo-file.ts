@@ -9,7 +9,7 @@ import { originOf, type Files, type Origin } from '../files.js';
 import { parseJavaProperties, type JavaProperty } from '../properties.js';
 import type { QuorumServer, VotingGroups } from '../quorum-peer-config.js';
 import { DYNAMIC_KEY, groupsOf, serversOf, versionOf } from './dynamic-config.js';
-import { invisibleIn, isHiddenComment, visibleKey } from './invisible.js';
+import { invisibleIn, invisibleWarning, isHiddenComment, visibleKey } from './invisible.js';
 import { askWhetherMeant, findFileKey, ignoredKeyWarning, meantFileKey, misplacedPropertyRemedy } from './keys.js';
 import { bad, badFile, boolean, hasComment, integer, long, placeOf, portNumber } from './values.js';
 
@@ -95,9 +95,8 @@ function collect(text: string, { file, lineOf }: Origin, warnings: string[]): Ma
   const properties = new Map<string, JavaProperty>();
   for (const property of parseJavaProperties(text, file, lineOf)) {
     if (isHiddenComment(property)) continue;
-    const invisible = invisibleIn(property);
-    if (invisible !== undefined)
-      warnings.push(`${file}: line ${property.line}: ${invisible.problem}; ${invisible.remedy}`);
+    const invisible = invisibleWarning(property);
+    if (invisible !== undefined) warnings.push(invisible);
     if (hasComment(property)) warnings.push(`${placeOf(property)}: the # comment is part of the value`);
     const before = properties.get(property.key);
     if (before !== undefined && before.value !== property.value)

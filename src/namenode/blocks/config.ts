@@ -73,11 +73,15 @@ export interface SafeModeConfig {
   readonly extensionMs: number;
 }
 
+const SAFE_REPLICATION = 'dfs.namenode.safemode.replication.min';
+
 /** Throws LabError BAD_CONFIG. */
 export function blockConfigFrom(conf: Configuration): BlockConfig {
   const heartbeatMs = conf.getTimeMs('dfs.heartbeat.interval');
   const recheckMs = conf.getInt('dfs.namenode.heartbeat.recheck-interval');
-  const expiryMs = 2 * recheckMs + 10 * heartbeatMs;
+  // DatanodeManager reads the interval in whole seconds.
+  const wholeHeartbeatMs = heartbeatMs - (heartbeatMs % 1000);
+  const expiryMs = 2 * recheckMs + 10 * wholeHeartbeatMs;
   const minReplication = conf.getInt('dfs.namenode.replication.min');
   const avoidStaleForWrite = conf.getBoolean('dfs.namenode.avoid.write.stale.datanode');
   const staleMs = conf.getLong('dfs.namenode.stale.datanode.interval');
@@ -102,7 +106,7 @@ export function blockConfigFrom(conf: Configuration): BlockConfig {
     // At least dfs.namenode.stale.datanode.minimum.interval heartbeats, so that one lost makes nobody stale.
     staleMs: Math.min(
       expiryMs,
-      Math.max(staleMs, conf.getInt('dfs.namenode.stale.datanode.minimum.interval') * heartbeatMs),
+      Math.max(staleMs, conf.getInt('dfs.namenode.stale.datanode.minimum.interval') * wholeHeartbeatMs),
     ),
     avoidStaleForRead: conf.getBoolean('dfs.namenode.avoid.read.stale.datanode'),
     avoidStaleForWrite,
@@ -129,7 +133,7 @@ export function blockConfigFrom(conf: Configuration): BlockConfig {
     safeMode: Object.freeze({
       threshold: conf.getDecimal('dfs.namenode.safemode.threshold-pct'),
       minDataNodes: conf.getInt('dfs.namenode.safemode.min.datanodes'),
-      safeReplication: Number(conf.get('dfs.namenode.safemode.replication.min') ?? minReplication),
+      safeReplication: conf.get(SAFE_REPLICATION) === undefined ? minReplication : conf.getInt(SAFE_REPLICATION),
       extensionMs: conf.getTimeMs('dfs.namenode.safemode.extension'),
     }),
     hostFiles: hostFilesFrom(conf),

@@ -16,9 +16,8 @@ export interface Guarded {
 
 /** What is relative, reserved or has a scheme guards nothing. */
 export function guardedFrom(conf: Configuration): Guarded {
-  const paths = (conf.get('fs.protected.directories') ?? '')
-    .split(',')
-    .map((path) => path.trim())
+  const paths = conf
+    .getList('fs.protected.directories')
     .filter((path) => path.startsWith('/'))
     .map(canonical)
     .filter((path) => !isExactReserved(path) && !isReserved(path))

@@ -59,7 +59,7 @@ export function namespaceLimitsFrom(conf: Configuration, superUser: string): Nam
   return Object.freeze({
     permissionsEnabled: conf.getBoolean('dfs.permissions.enabled'),
     superUser,
-    superGroup: conf.get('dfs.permissions.superusergroup') ?? 'supergroup',
+    superGroup: conf.getText('dfs.permissions.superusergroup') ?? 'supergroup',
     maxComponentLength: conf.getSize('dfs.namenode.fs-limits.max-component-length'),
     maxDirectoryItems: conf.getInt('dfs.namenode.fs-limits.max-directory-items'),
     maxObjects: conf.getLong('dfs.namenode.max.objects'),

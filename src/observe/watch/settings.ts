@@ -70,7 +70,6 @@ function parse(properties: Properties, ids: Ids): Omit<Settings, 'configSource'>
     .map(([key, value]) => [key, key.startsWith(FENCING) ? withoutCustomMethods(value) : value] as const);
   const conf = configurationOf(Object.fromEntries(relevant));
   const own = (key: string): string => keySet(conf, key, ids.nameserviceId, ids.nameNodeId);
-  const isAutomatic = Object.fromEntries(relevant)[own(AUTOMATIC)]?.trim().toLowerCase();
   return {
     config: {
       ...attempt(() => nameNodeSettings(conf)),
@@ -83,7 +82,7 @@ function parse(properties: Properties, ids: Ids): Omit<Settings, 'configSource'>
       blockSize: attempt(() => conf.getSize('dfs.blocksize')) ?? 1,
     },
     quorumAddresses: conf.getList(own(QUORUM)).length,
-    ...(isAutomatic !== undefined && { automaticFailover: isAutomatic === 'true' }),
+    ...(conf.settings().has(own(AUTOMATIC)) && { automaticFailover: conf.getBoolean(own(AUTOMATIC)) }),
   };
 }
 

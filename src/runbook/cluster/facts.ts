@@ -143,7 +143,7 @@ const DECIDERS: Readonly<Record<Fact, (question: Question) => Verdict>> = {
   }),
   'zkfc-runs': onHosts('zkfc', (seen) => (seen.state.answers ? yes(`${nameOf(seen)} answers`) : silent(seen))),
   'fencing-is-configured': ({ view }) =>
-    getSuffixed(view.conf, 'dfs.ha.fencing.methods', view.target.map.nameservice)?.trim()
+    getSuffixed(view.conf, 'dfs.ha.fencing.methods', view.target.map.nameservice)
       ? yes(`it is set ${FROM_FILES}`)
       : unknown(`it is not set ${FROM_FILES}`),
   'old-active-is-down': ({ view, values }) => {
@@ -165,11 +165,11 @@ const DECIDERS: Readonly<Record<Fact, (question: Question) => Verdict>> = {
   'journal-takes-part': onHosts('journalnode', takesPart),
   'only-one-journal': sharesJournalNodes,
   'only-one-nameservice': ({ view: { conf } }) => {
-    const ids = conf.get('dfs.internal.nameservices')?.trim() || nameserviceIds(conf).join(',');
+    const ids = conf.get('dfs.internal.nameservices') || nameserviceIds(conf).join(',');
     return (ids.includes(',') ? no : yes)(`the cluster has ${ids} ${FROM_FILES}`);
   },
   'tails-finalized-segments': ({ view: { conf } }) =>
-    conf.get('dfs.ha.tail-edits.in-progress')?.trim().toLowerCase() === 'true'
+    conf.getBoolean('dfs.ha.tail-edits.in-progress')
       ? no(`dfs.ha.tail-edits.in-progress is true ${FROM_FILES}`)
       : unknown(`it is not enabled ${FROM_FILES}, but the NameNodes may have others`),
   'no-missing-blocks': () => NEEDS_SHELL,

@@ -37,7 +37,7 @@ export function written(
   nameNodeId?: string,
 ): string | undefined {
   const used = keySet(conf, key, target.map.nameservice, nameNodeId);
-  const value = target.properties.has(used) ? conf.get(used)?.trim() : undefined;
+  const value = target.properties.has(used) ? conf.get(used) : undefined;
   // It can refer to the daemon's user or environment.
   return value?.includes('${') ? undefined : value;
 }
@@ -103,7 +103,7 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
   const [first] = daemonsOf(view, 'namenode');
   const journalDir = directoryOf(view, 'dfs.journalnode.edits.dir', (it) => journalNodeConfigFrom(it).editsDir);
   const shared = written(view, SHARED_EDITS, first?.nameNodeId);
-  const methods = getSuffixed(conf, 'dfs.ha.fencing.methods', nameservice)?.trim();
+  const methods = getSuffixed(conf, 'dfs.ha.fencing.methods', nameservice);
   const hosts = { ...journalHosts(runbook, view, given), ...given };
   return defined({
     NAMESERVICE: nameservice,

@@ -50,7 +50,7 @@ export function getconf(conf: Configuration, args: readonly string[], { out: pri
   const key = (name: string): number => {
     const value = conf.get(name);
     if (value === undefined) notice(`Configuration ${name} is missing.`);
-    else print(value.trim());
+    else print(value);
     return value === undefined ? FAILED : 0;
   };
   /** Under HA there are none unless each NameNode is given its own. */

@@ -3,7 +3,7 @@ const PREFIX = 'hadoop.http.header.';
 
 /** Those that the configuration decides. */
 export function fixedHeaders(properties: ReadonlyMap<string, string>): Readonly<Record<string, string>> {
-  const framed = properties.get('dfs.xframe.enabled') !== 'false';
+  const framed = properties.get('dfs.xframe.enabled')?.toLowerCase() !== 'false';
   const own = [...properties].filter(([key]) => key.startsWith(PREFIX));
   return {
     Pragma: 'no-cache',

@@ -13,7 +13,7 @@ export type CrossOrigin = (request: Pick<HttpRequest, 'headers'>) => Headers | u
 
 export function crossOrigin(properties: ReadonlyMap<string, string>): CrossOrigin {
   const filters = properties.get('hadoop.http.filter.initializers') ?? '';
-  const isEnabled = properties.get('hadoop.http.cross-origin.enabled') === 'true';
+  const isEnabled = properties.get('hadoop.http.cross-origin.enabled')?.toLowerCase() === 'true';
   if (!isEnabled || !filters.includes('.HttpCrossOriginFilterInitializer')) return () => undefined;
   const list = (name: string, otherwise: string): readonly string[] =>
     (properties.get(PREFIX + name) ?? otherwise).trim().split(/\s*,\s*/);

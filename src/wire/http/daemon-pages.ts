@@ -36,7 +36,7 @@ export function daemonPages(
   beans: () => Maybe<readonly Bean[]>,
   own: (request: HttpRequest) => Maybe<HttpResponse | undefined>,
 ): HttpHandler {
-  const isSet = (key: string): boolean => settings.properties.get(key) === 'true';
+  const isSet = (key: string): boolean => settings.properties.get(key)?.toLowerCase() === 'true';
 
   /** Where people are told apart, these are for administrators; on the web everybody is one and the same user. */
   const forbidden = (): HttpResponse | undefined => {
@@ -62,7 +62,7 @@ export function daemonPages(
         return (await import('./prometheus.js')).prometheusAnswer(await beans());
       default:
         if (!/^\/logs(\/|$)/.test(path) || settings.site === undefined) return undefined;
-        if (settings.properties.get('hadoop.http.logs.enabled') === 'false') return undefined;
+        if (settings.properties.get('hadoop.http.logs.enabled')?.toLowerCase() === 'false') return undefined;
         return forbidden() ?? (await import('./logs.js')).logsAnswer(path, await settings.site.logFiles());
     }
   };

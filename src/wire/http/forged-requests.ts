@@ -11,7 +11,7 @@ export function forgedRequestAnswer(
   conf: { get(key: string): string | undefined },
   { method, headers }: Pick<HttpRequest, 'method' | 'headers'>,
 ): HttpResponse | undefined {
-  if (conf.get('dfs.webhdfs.rest-csrf.enabled') !== 'true') return undefined;
+  if (conf.get('dfs.webhdfs.rest-csrf.enabled')?.toLowerCase() !== 'true') return undefined;
   const list = (name: string, otherwise: string): readonly string[] =>
     (conf.get(PREFIX + name) ?? otherwise).split(',').map((entry) => entry.trim());
   const agent = headers.get('user-agent') ?? '';

@@ -16,7 +16,11 @@ export function clientAddress(
   conf: { get(key: string): string | undefined },
   { headers, remoteAddress }: Pick<HttpRequest, 'headers' | 'remoteAddress'>,
 ): string {
-  const isProxy = conf.get('hadoop.proxyservers')?.split(',').includes(remoteAddress) === true;
+  const isProxy =
+    conf
+      .get('hadoop.proxyservers')
+      ?.split(/[ \t\r\n,]+/)
+      .includes(remoteAddress) === true;
   const [client = ''] = (isProxy ? (headers.get('x-forwarded-for') ?? '') : '').split(',');
   return client.trim() || remoteAddress;
 }

@@ -5,6 +5,7 @@
 import { LabError } from '../../base/errors.js';
 import { isAddress, parseHostPort } from '../../base/host-port.js';
 import type { Random } from '../../base/prng.js';
+import { javaTrim } from '../../config/properties.js';
 import type { Endpoint, TlsClient } from '../../host/host.js';
 import type { SaslCredentials } from './sasl-login.js';
 import type { SessionEvent } from './session.js';
@@ -54,7 +55,7 @@ export function parseConnectString(text: string): ConnectString {
   if (chroot !== '') validatePath(chroot);
   const servers = list
     .split(',')
-    .map((part) => part.trim())
+    .map(javaTrim)
     .filter((part) => part !== '')
     .map((part) => parseServer(part, text));
   if (servers.length === 0) {

@@ -16,7 +16,7 @@ import { type Flaw, fileOfKey, flawOfError } from './flaw.js';
 import { FENCING } from './hdfs-names.js';
 
 function fencingFlaw(lab: Lab, host: string, conf: LoadedConfiguration, key: string): Flaw | undefined {
-  const value = conf.get(key)?.trim();
+  const value = conf.get(key);
   const place = { host, key, file: fileOfKey(key), condition: 'fencing-fails/not-configured' };
   if (!value) return { ...place, value: 'shell(/bin/true)', text: `${key} is not set` };
   const [, error] = attempt(() => parseFencingMethods(value));

@@ -5,6 +5,7 @@ import { PROXY_PROVIDERS } from '../../../config/hadoop/class-names.js';
 import type { LoadedConfiguration } from '../../../config/hadoop/load.js';
 import { judgeKeys } from '../../../config/hadoop/misspelt.js';
 import { keySet, SHARED_EDITS } from '../../../config/hadoop/nameservice.js';
+import { straySettings } from '../../../config/hadoop/stray-settings.js';
 import { mostCommon } from '../../by-hand/files.js';
 import { hostNamed } from '../../by-hand/follow.js';
 import { AUTOMATIC_FAILOVER } from '../../plan/layout.js';
@@ -18,8 +19,7 @@ const NAMED_KEY =
   /^dfs\.(?:(?:ha\.namenodes|client\.failover\.proxy\.provider)\.(.+)|namenode\.(?:rpc|http)-address\.(.+)\.[^.]+)$/;
 const MOST_TYPOS = 3;
 
-const written = (conf: LoadedConfiguration, key: string): string | undefined =>
-  conf.settings().get(key)?.trim() || undefined;
+const written = (conf: LoadedConfiguration, key: string): string | undefined => conf.settings().get(key) || undefined;
 
 /** The name that most keys use, so that the one with a typo is the one that is reported. */
 export function intendedNameservice(plan: Plan, conf: LoadedConfiguration): string | undefined {
@@ -136,12 +136,14 @@ export function nameFlaws(plan: Plan, host: string, conf: LoadedConfiguration): 
     const value = written(conf, key);
     if (value !== undefined && (accepts?.(value) ?? true)) return [];
     const replaces = value === undefined ? writtenFor(conf, key, wanted) : undefined;
-    const text =
+    const stray = straySettings(conf).find((each) => each.key === (replaces ?? key));
+    const plain =
       value !== undefined
         ? `${key} is ${value}`
         : replaces
           ? `${key} is misspelled as ${replaces}`
           : `${key} is not set`;
+    const text = stray?.problem ?? plain;
     return { ...requirement, host, file: fileOfKey(key), replaces, text };
   });
 }

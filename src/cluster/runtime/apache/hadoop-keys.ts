@@ -2,16 +2,15 @@
  * Which Hadoop keys a JVM may get. A key passes only if its value cannot name a path, an address, a program or a
  * foreign class, so one that no release has is dropped. hadoop-settings.ts writes the paths and addresses itself.
  */
+import { isNumberType } from '../../../config/hadoop/key-types.js';
 import { HADOOP_RELEASE_KEYS, type KeyType } from '../../../config/release-keys.js';
 
 /** A number, a size, a duration or a boolean. */
 export const SCALAR = /^([+-]?(\d+\.?\d*|\.\d+)(e-?\d+)?[a-z]{0,2}|0x[\da-f]+|true|false)$/i;
 
-const SCALAR_TYPES: readonly KeyType[] = ['boolean', 'int', 'long', 'decimal', 'size', 'duration', 'number'];
-
 /** Whether some release has a key with these types, and none reads it as text. */
 export const areScalar = (types: readonly KeyType[]): boolean =>
-  types.length > 0 && types.every((type) => SCALAR_TYPES.includes(type));
+  types.length > 0 && types.every((type) => isNumberType(type) || type === 'number' || type === 'boolean');
 
 const FAMILIES =
   /^(dfs|ha|ipc|io|rpc|fs\.(trash|permissions|df|du)|hadoop\.(caller|http|prometheus|security\.(groups|hostname)))\./;

@@ -2,6 +2,7 @@
 import type { ReleaseDefaults } from '../load.js';
 
 const HADOOP_2_10: ReleaseDefaults = {
+  version: '2.10.2',
   core: {
     "hadoop.common.configuration.version": "0.23.0",
     "hadoop.registry.rm.enabled": "false",
@@ -57,6 +58,7 @@ const HADOOP_2_10: ReleaseDefaults = {
 };
 
 const HADOOP_3_1: ReleaseDefaults = {
+  version: '3.1.4',
   core: {
     "hadoop.security.secure.random.impl": null,
     "hadoop.ssl.enabled": "false",
@@ -92,6 +94,7 @@ const HADOOP_3_1: ReleaseDefaults = {
 };
 
 const HADOOP_3_2: ReleaseDefaults = {
+  version: '3.2.4',
   core: {
     "hadoop.security.secure.random.impl": null,
     "hadoop.ssl.enabled.protocols": "TLSv1,SSLv2Hello,TLSv1.1,TLSv1.2",
@@ -109,6 +112,7 @@ const HADOOP_3_2: ReleaseDefaults = {
 };
 
 const HADOOP_3_4: ReleaseDefaults = {
+  version: '3.4.3',
   core: {
     "fs.trash.clean.trashroot.enable": "false",
     "hadoop.http.jmx.nan-filter.enabled": "false",
@@ -198,6 +202,7 @@ const HADOOP_3_4: ReleaseDefaults = {
 };
 
 const HADOOP_3_5: ReleaseDefaults = {
+  version: '3.5.0',
   core: {
     ...HADOOP_3_4.core,
     "hadoop.security.hostname.cache.expire-interval.seconds": "0",

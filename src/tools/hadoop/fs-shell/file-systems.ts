@@ -109,9 +109,9 @@ export class FileSystems {
   /** Throws LineFault if fs.defaultFS is no URI. */
   constructor(options: FileSystemsOptions) {
     this.#options = options;
-    const text = fixedName(options.conf.get('fs.defaultFS') ?? 'file:///');
+    const text = fixedName(options.conf.getText('fs.defaultFS') ?? 'file:///');
     const match = /^([^:/?#]+):(?:\/\/([^/]*))?/.exec(text);
-    if (match === null) throw new LineFault(`fs.defaultFS: "${text}" is not a valid URI`);
+    if (match === null || /\s/.test(text)) throw new LineFault(`fs.defaultFS: "${text}" is not a valid URI`);
     this.#default = { uri: text, scheme: match[1]!.toLowerCase(), authority: match[2] ?? '' };
   }
 

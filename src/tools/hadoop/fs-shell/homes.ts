@@ -3,7 +3,7 @@ import type { Configuration } from '../../../config/hadoop/contract.js';
 
 /** In HDFS. */
 export const homeDirectory = (conf: Configuration, user: string): string =>
-  below(conf.get('dfs.user.home.dir.prefix') ?? '/user', user);
+  below(conf.getText('dfs.user.home.dir.prefix') ?? '/user', user);
 
 /** Under `viewfs://NAME`. */
 export const homeInView = (conf: Configuration, name: string, user: string): string =>

@@ -4,6 +4,7 @@
  * Mirrors ViewFileSystem, ViewFileSystemOverloadScheme and InodeTree.
  */
 import type { Configuration } from '../../../config/hadoop/contract.js';
+import { parseBoolean } from '../../../config/hadoop/values.js';
 import type { ClientMethod, ClientRequest, ClientResponse } from '../../../hdfs-client/failover-proxy-shell.js';
 import type { FileData } from '../../../hdfs-client/file-data.js';
 import {
@@ -49,7 +50,7 @@ export function viewFs(options: ViewFsOptions): FileSystem {
   // Without a table what is overloaded stays what it was.
   const fallback =
     written.fallback ?? (isOverloaded && links.length === 0 ? { at: '', target: uri, key: 'fs.hdfs.impl' } : undefined);
-  const asSymlinks = (conf.get('fs.viewfs.mount.links.as.symlinks') ?? String(!isOverloaded)) === 'true';
+  const asSymlinks = parseBoolean(conf.get('fs.viewfs.mount.links.as.symlinks') ?? '') ?? !isOverloaded;
   const first = links[0] ?? fallback;
   if (first === undefined)
     throw new CommandFault(`ViewFs: Cannot initialize: Empty Mount table in config for viewfs://${table}/`);
