@@ -26,29 +26,35 @@ let isFresh = false;
 let loadedLength = 0;
 let cache = emptyCache();
 
-/** `places` has the offset and length of each chunk's code in the open file. */
+/** `places` has the offset, length and checksum of each chunk's code in the open file. */
 function emptyCache() {
   return { additions: 0, paths: [], places: new Map(), fd: undefined, ino: undefined, memory: undefined };
 }
 
-/** The file has the length of its index, the index as JSON, and then each chunk's code. */
+/** V8 does not verify cached code, and aborts or misbehaves if it is damaged. */
+const checksum = (bytes) => require('node:zlib').crc32(bytes);
+
+const HEADER_BYTES = 8;
+
+/** The file has the length and the checksum of its index, the index as JSON, and then each chunk's code. */
 function openCache(path) {
   try {
     // It stays open, because another process may replace it.
     const fd = fs.openSync(path);
     const { size, ino } = fs.fstatSync(fd);
     const opened = { fd, ino, memory: new ArrayBuffer(0, { maxByteLength: size }) };
-    const indexLength = readBytes(opened, 0, 4).readUInt32BE();
-    const { additions, paths, lengths } = JSON.parse(readBytes(opened, 4, indexLength).toString());
+    const header = readBytes(opened, 0, HEADER_BYTES);
+    const [indexLength, indexSum] = [header.readUInt32BE(0), header.readUInt32BE(4)];
+    const { additions, paths, chunks } = JSON.parse(readIntact(opened, HEADER_BYTES, indexLength, indexSum).toString());
     const places = new Map();
-    let offset = 4 + indexLength;
-    for (const [name, length] of lengths) {
-      places.set(name, [offset, length]);
+    let offset = HEADER_BYTES + indexLength;
+    for (const [name, length, sum] of chunks) {
+      places.set(name, [offset, length, sum]);
       offset += length;
     }
     return { ...opened, additions, paths, places };
   } catch {
-    // This is the first start of the program.
+    // This is the first start of the program, or the index is damaged.
     return emptyCache();
   }
 }
@@ -60,21 +66,35 @@ function readBytes({ fd, memory }, offset, length) {
   return Buffer.from(memory, 0, fs.readSync(fd, new Uint8Array(memory, 0, length), 0, length, offset));
 }
 
+/** Undefined if the bytes are damaged or cannot be read. */
+function readIntact(opened, offset, length, sum) {
+  try {
+    const bytes = readBytes(opened, offset, length);
+    return bytes.length === length && checksum(bytes) === sum ? bytes : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 function cachedCode(name) {
   const place = cache.places.get(name);
-  return place && readBytes(cache, ...place);
+  return place && readIntact(cache, ...place);
 }
 
 /** Replaces the code of the chunks in `own`, and keeps that of the others. */
 function writeCache(path, own, { additions, paths }) {
   const code = new Map(own.map((name) => [name, scripts.get(name).createCachedData()]));
-  for (const name of cache.places.keys()) if (!code.has(name)) code.set(name, Buffer.from(cachedCode(name)));
-  const lengths = [...code].map(([name, bytes]) => [name, bytes.length]);
-  const index = Buffer.from(JSON.stringify({ additions, paths, lengths }));
-  const indexLength = Buffer.alloc(4);
-  indexLength.writeUInt32BE(index.length);
+  for (const name of cache.places.keys()) {
+    const kept = code.has(name) ? undefined : cachedCode(name);
+    if (kept !== undefined) code.set(name, Buffer.from(kept));
+  }
+  const chunks = [...code].map(([name, bytes]) => [name, bytes.length, checksum(bytes)]);
+  const index = Buffer.from(JSON.stringify({ additions, paths, chunks }));
+  const header = Buffer.alloc(HEADER_BYTES);
+  header.writeUInt32BE(index.length, 0);
+  header.writeUInt32BE(checksum(index), 4);
   // The file is whole or absent, also after a loss of power.
-  fs.writeFileSync(`${path}.${process.pid}`, Buffer.concat([indexLength, index, ...code.values()]), { flush: true });
+  fs.writeFileSync(`${path}.${process.pid}`, Buffer.concat([header, index, ...code.values()]), { flush: true });
   fs.renameSync(`${path}.${process.pid}`, path);
 }
 

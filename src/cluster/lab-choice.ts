@@ -159,6 +159,12 @@ function chooseAnew(request: Request, before: Plan | undefined, ignoresMounts: b
   return { topology, selected, projects, variant, warnings, otherwise, ...(canFallBack && { fallback }) };
 }
 
+/** A file that the user names is never left out because it is unreadable or past a limit. Throws LabError. */
+function checkNamed(files: ProjectFiles, env: NodeJS.ProcessEnv): void {
+  const { project, problem } = new Projects(env, false).read(files);
+  if (problem !== undefined && (project === undefined || problem.code === 'TOO_LARGE')) throw problem;
+}
+
 /** `before` is the plan of an existing lab. Throws as `chooseCluster` does. */
 export function chooseForLab(
   option: ComposeOption | undefined,
@@ -169,6 +175,7 @@ export function chooseForLab(
   const unchanged = { topology: argument, selected: before === undefined ? 'plain' : selectionOf(before) } as const;
   if (typeof option === 'object' && 'services' in option) return { ...unchanged, projects: [option] };
   const given = typeof option === 'object' ? option.map((file) => resolve(file)) : undefined;
+  if (given !== undefined) checkNamed(given, env);
   const topology = argument ?? (given?.[0] && before === undefined ? dirname(given[0]) : undefined);
   const typed = topology ?? (before && originOf(before));
   if (typed === undefined || !existsSync(typed) || needsNoChoice(resolve(typed)))
@@ -176,6 +183,7 @@ export function chooseForLab(
   const located = locateTopology(typed);
   const named = given ?? (located.kind === 'directory' && located.compose ? projectOf(located.compose) : undefined);
   const isTyped = topology !== undefined;
+  if (isTyped && given === undefined && named !== undefined) checkNamed(named, env);
   const searches = option === true && isTyped && (before === undefined || before.compose !== undefined);
   const path = located.kind === 'file' ? located.file : located.dir;
   const request = { typed, path, isTyped, given, named, readsProject: named !== undefined || searches, env };

@@ -52,6 +52,7 @@ import { replaceFile } from './state/state-file.js';
 import { provideMyIds } from './first-use.js';
 import { PRIVATE } from './plan/copy-mode.js';
 import { followOriginals, followValidOriginals } from './follow-originals.js';
+import { checkStoredPlan } from './plan/stored-plan.js';
 
 export interface LabOptions {
   /** Topology file, or a directory with one or with the configuration files. Absent: the book's. */
@@ -116,9 +117,10 @@ export function openLab(place: LabPlace): Lab {
     });
   }
   try {
-    const { startedAt, installation, ...plan } = JSON.parse(text) as StoredLab;
-    refuseNewerFormat(labFile, plan.version, 4);
-    if (![1, 2, 3, 4].includes(plan.version) || !Array.isArray(plan.hosts)) throw new Error('unsupported lab format');
+    const parsed = JSON.parse(text) as StoredLab | null;
+    refuseNewerFormat(labFile, parsed?.version, 4);
+    checkStoredPlan(parsed);
+    const { startedAt, installation, ...plan } = parsed as StoredLab;
     if (plan.byHand) return followFiles({ dir, plan, startedAt, env: place.env });
     const stored = completed(plan);
     const lab = { dir, plan: inThisInstallation(dir, stored, installation), startedAt, env: place.env };

@@ -127,7 +127,7 @@ function figures({ client, failovers, durationMs }: RunResult): string {
 }
 
 function rounds(series: Series): string {
-  const { figure, range } = seriesFigures(series);
+  const { name, value, range } = seriesFigures(series);
   const failed = series.rounds.filter(({ passed }) => !passed).length;
   const classes = (result: string): readonly string[] => ['name', result === 'passed' ? 'held' : 'not-held'];
   const rows = numberedCells(series).map((cells) =>
@@ -135,8 +135,9 @@ function rounds(series: Series): string {
   );
   return [
     figureList([
-      [countText(series), figure, range === undefined],
+      [name.toLowerCase(), value, range === undefined],
       ...(range === undefined ? [] : [['range', range] as const]),
+      ['completed', countText(series)],
       ['failed rounds', String(failed), failed > 0],
     ]),
     ...failureLines(series).map((line) => `<p class="error">${xmlText(line)}</p>`),

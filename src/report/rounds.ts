@@ -58,12 +58,22 @@ export function seriesOf(rounds: readonly RoundRow[], planned: number): Series {
 export const countText = ({ rounds, planned }: Series): string =>
   rounds.length < planned ? `${rounds.length} of ${plural(planned, 'round')}` : plural(planned, 'round');
 
-/** The headline's figure and the range. A median is not given if an outage is still open, since it could be wrong. */
-export function seriesFigures({ rounds, outageMs }: Series): { readonly figure: string; readonly range?: string } {
-  if (outageMs === null || rounds.some(({ outageOpen }) => outageOpen)) return { figure: `Outage ${STILL_OPEN}` };
+interface SeriesFigures {
+  readonly name: string;
+  readonly value: string;
+  /** `name` and `value` together. */
+  readonly figure: string;
+  readonly range?: string;
+}
+
+const named = (name: string, value: string): SeriesFigures => ({ name, value, figure: `${name} ${value}` });
+
+/** A median is not given if an outage is still open, since it could be wrong. */
+export function seriesFigures({ rounds, outageMs }: Series): SeriesFigures {
+  if (outageMs === null || rounds.some(({ outageOpen }) => outageOpen)) return named('Outage', STILL_OPEN);
   const name = rounds.every(({ uninterrupted }) => uninterrupted) ? 'No write failed, median pause' : 'Median outage';
   return {
-    figure: `${name} ${durationText(outageMs.median)}`,
+    ...named(name, durationText(outageMs.median)),
     range: `${durationText(outageMs.least)} to ${durationText(outageMs.most)}`,
   };
 }

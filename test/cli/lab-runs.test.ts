@@ -104,7 +104,8 @@ describe('a report covers all rounds', () => {
     const rows = await recordRounds([700, 900, 500]);
     for (const run of ['latest', rows[0]!.id]) {
       for (const report of await reports(run)) {
-        for (const part of ['Median outage 700 ms', '3 rounds', '500 ms to 900 ms', ...rows.map(({ id }) => id)])
+        expect(report).toMatch(/Median outage 700 ms|median outage<\/dt><dd>700 ms/);
+        for (const part of ['3 rounds', '500 ms to 900 ms', ...rows.map(({ id }) => id)])
           expect(report).toContain(part);
         expect(report).not.toMatch(new RegExp(`${other!.id}(?!-)`));
       }

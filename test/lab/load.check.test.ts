@@ -123,6 +123,29 @@ test('the cache keeps the chunks of earlier runs, and is written again only for 
   expect(later.map((line) => isSavedBy(...line.split(' ')))).toEqual([true, true, false]);
 });
 
+test.each([
+  ['changed code', (bytes) => Buffer.from(bytes.toString('latin1').replace('intact text', 'broken text'), 'latin1')],
+  ['zeroed code', (bytes) => bytes.fill(0, bytes.length - 200)],
+  ['a changed index', (bytes) => Buffer.from(bytes.toString('latin1').replace('"paths"', '"pathz"'), 'latin1')],
+  ['a missing end', (bytes) => bytes.subarray(0, -100)],
+])('a cache with %s is ignored, and written again', (_what, damage) => {
+  copyFileSync(fileURLToPath(new URL('../../lab/build/load.cjs', import.meta.url)), join(bundle, 'load.js'));
+  writeFileSync(join(bundle, 'victim.js'), "require('./load.js')('./victim-program.js');\n");
+  writePart('victim-program.js', "console.log('intact text');");
+  const cache = mkdtempSync(join(bundle, 'victim-cache-'));
+  const run = () =>
+    execFileSync(process.execPath, [join(bundle, 'victim.js')], { env: { HALAB_COMPILE_CACHE: cache } }).toString();
+  run();
+  const file = join(
+    cache,
+    readdirSync(cache, { recursive: true }).find((path) => path.includes('victim-program')),
+  );
+  const damaged = damage(readFileSync(file));
+  writeFileSync(file, damaged);
+  expect(run()).toBe('intact text\n');
+  expect(readFileSync(file).equals(damaged)).toBe(false);
+});
+
 test('a run keeps the functions that another has saved meanwhile, and its next run adds its own', () => {
   copyFileSync(fileURLToPath(new URL('../../lab/build/load.cjs', import.meta.url)), join(bundle, 'load.js'));
   writeFileSync(join(bundle, 'racer.js'), "require('./load.js')('./racer-program.js');\n");
