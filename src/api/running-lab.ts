@@ -20,8 +20,10 @@ import { diskFaults, hold, inject, millisecondsOf, namesOf, netFaults, staleKeyt
 import type { PrivateLab } from './private-lab.js';
 import { DISK_METHODS, LAB_METHODS, NET_METHODS, type LabMethod } from './signatures.js';
 import type { Environment, FailoverOptions, RunningLab, Target, WaitOptions } from './types.js';
+import { timerAllowanceMs } from '../config/timer-allowance.js';
 
-const WAIT_TIMEOUT = '1m';
+/** For the timers of the fast profile. */
+const WAIT_MS = 60_000;
 
 /** A test must not pass, or wait, on what is left of a file. */
 const onDamage: OnDamage = (damage) => {
@@ -44,6 +46,7 @@ export function runningLab(owned: PrivateLab, { env, warnings, gaps, signal }: F
   // As saved by the start, with its time.
   const lab: Lab = openLab({ dir: owned.lab.dir, name: undefined, env: owned.lab.env });
   const arena = openLiveArena(lab);
+  const waitMs = WAIT_MS + timerAllowanceMs(owned.described.cluster.conf, 'fast');
   const stopped = new AbortController();
   const orStopped = (other: AbortSignal | undefined): AbortSignal =>
     other === undefined ? stopped.signal : AbortSignal.any([stopped.signal, other]);
@@ -69,11 +72,7 @@ export function runningLab(owned: PrivateLab, { env, warnings, gaps, signal }: F
     const { affected } = await actOn(arena, verb, namesOf(target));
     return verb === 'start' ? affected.map(({ id }) => id) : changedIds(affected);
   };
-  const waitForActive = async ({
-    timeout = WAIT_TIMEOUT,
-    nameservice,
-    signal: other,
-  }: WaitOptions = {}): Promise<string> =>
+  const waitForActive = async ({ timeout = waitMs, nameservice, signal: other }: WaitOptions = {}): Promise<string> =>
     waitForWritable(labSeenBy(lab, nameservice), millisecondsOf(timeout, 'timeout'), orStopped(other));
 
   /** A round restarts roles even after an abort, so `stop` waits for it. */
@@ -99,7 +98,7 @@ export function runningLab(owned: PrivateLab, { env, warnings, gaps, signal }: F
       const { failOver } = await import('./failover.js');
       await failOver(openLiveArena(lab, options), active, {
         to: options.to,
-        timeoutMs: millisecondsOf(options.timeout ?? WAIT_TIMEOUT, 'timeout'),
+        timeoutMs: millisecondsOf(options.timeout ?? waitMs, 'timeout'),
         signal: orStopped(options.signal),
       });
       return waitForActive(options);

@@ -127,7 +127,7 @@ export interface DiskFaults {
 }
 
 export interface WaitOptions {
-  /** Default: one minute. */
+  /** Default: one minute with the `fast` profile, and more with longer timers: 189 s with Apache's. */
   readonly timeout?: Duration | undefined;
   /** Required in a federated lab. */
   readonly nameservice?: string | undefined;
@@ -148,7 +148,7 @@ export interface KillActiveOptions {
   readonly on?: string | undefined;
   /** Default: 1. */
   readonly rounds?: number | undefined;
-  /** For becoming ready, for the command, and for a failover. Default: two minutes each. */
+  /** For becoming ready, for the command, and for a failover. Default: two minutes each, more with long timers. */
   readonly timeout?: Duration | undefined;
   /** Required in a federated lab. */
   readonly nameservice?: string | undefined;

@@ -16,6 +16,7 @@ import type { Described } from './plan/draft.js';
 import { rolesToRun } from './plan/plan.js';
 import { takeLabLock } from './process/lab-lock.js';
 import { checkRuntimes, prepareRoles } from './launch.js';
+import { lowDiskText, withLowDisk } from './low-disk.js';
 import type { LabStatus } from './status.js';
 import { Launcher, type UpOptions } from './up-launcher.js';
 import { startInOrder } from './up-order.js';
@@ -36,7 +37,7 @@ export async function bringUp(opened: Lab, described: Described, options: UpOpti
   } catch (error) {
     await launcher.giveUp();
     await undoStart(lab, launcher.started);
-    throw reworded(error, citingOriginals(lab.plan.source));
+    throw reworded(withLowDisk(error, lab.dir, described.cluster.conf), citingOriginals(lab.plan.source));
   } finally {
     await launcher.close();
     await release();
@@ -52,6 +53,8 @@ async function start(launcher: Launcher, described: Described): Promise<LabStatu
   const prepared = await prepareRoles(lab, missing, { notice: options.onProgress, signal, described, mayRecord: true });
   for (const { warning } of prepared) if (warning !== undefined) options.notice?.(`warning: ${warning}`);
   for (const text of prepared.flatMap(({ notices = [] }) => notices)) options.notice?.(text);
+  const lowDisk = missing.length === 0 ? undefined : lowDiskText(lab.dir, described.cluster.conf);
+  if (lowDisk !== undefined) options.notice?.(`warning: ${lowDisk}`);
   launcher.startClock();
   await releasePorts(lab.dir);
   await Promise.all(missing.map((role) => checkPortsOf(lab.plan, role)));

@@ -15,6 +15,7 @@ import {
   labFiles,
   stateDir,
 } from '../state/state-dir.js';
+import { checkStoredPlan } from '../plan/stored-plan.js';
 
 /** What Hadoop and ZooKeeper keep directly in a storage directory. */
 export const STORAGE_ENTRY =
@@ -74,8 +75,8 @@ function storageBelow(directory: string): readonly string[] {
 function planIn(dir: string): Plan | undefined {
   try {
     const plan = JSON.parse(readFileSync(stateDir(dir).labFile, 'utf8')) as Plan;
-    const isPlan = plan.version === 1 && [plan.source, plan.hadoopDir].every((path) => typeof path === 'string');
-    return isPlan && rolesOfPlan(plan).length > 0 ? plan : undefined;
+    checkStoredPlan(plan);
+    return plan.version === 1 && rolesOfPlan(plan).length > 0 ? plan : undefined;
   } catch {
     return undefined;
   }
