@@ -85,7 +85,7 @@ describe('a report covers all rounds', () => {
     const rows: RoundRow[] = [];
     const series = `series-${Math.random()}`;
     for (const ms of outages) {
-      const client = { ...killActive.result.client!, longestOutageMs: Math.abs(ms) };
+      const client = { ...killActive.result.client, longestOutageMs: Math.abs(ms) };
       const round = { series, number: rows.length + 1, of, from: 'nn1', earlier: [...rows] };
       const result = await record({}, { client, round, verdict: ms < 0 ? 'failed' : 'passed' });
       rows.push(rowOf({ ...result, client }, 'nn1'));
@@ -102,12 +102,12 @@ describe('a report covers all rounds', () => {
   test('in every format, whichever round is named', async () => {
     const [other] = await recordRounds([100, 200]);
     const rows = await recordRounds([700, 900, 500]);
-    for (const run of ['latest', rows[0]!.id]) {
+    for (const run of ['latest', rows[0].id]) {
       for (const report of await reports(run)) {
         expect(report).toMatch(/Median outage 700 ms|median outage<\/dt><dd>700 ms/);
         for (const part of ['3 rounds', '500 ms to 900 ms', ...rows.map(({ id }) => id)])
           expect(report).toContain(part);
-        expect(report).not.toMatch(new RegExp(`${other!.id}(?!-)`));
+        expect(report).not.toMatch(new RegExp(`${other.id}(?!-)`));
       }
       const { series } = JSON.parse((await halab('show', run, '--json')).out);
       expect(series).toMatchObject({
@@ -120,7 +120,7 @@ describe('a report covers all rounds', () => {
 
   test('an earlier round that failed fails the report, also after its recording was removed', async () => {
     const [failed] = await recordRounds([-700, 900, 500]);
-    await halab('runs', '--remove', failed!.id);
+    await halab('runs', '--remove', failed.id);
     const [text, markdown, html, junit] = await reports('latest');
     expect(text).toMatch(/^FAILED {2}Median outage 700 ms in 3 rounds/);
     expect(markdown).toContain('**❌ failed** · Median outage 700 ms');
