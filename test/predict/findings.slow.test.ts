@@ -47,7 +47,13 @@ const CASES: Readonly<Record<string, readonly Change[]>> = {
   ],
   'shared-directory-unfenced': [onNfs('shell(/bin/true)'), onNfs('sshfence\nshell(exit 0)')],
   'fencing-relative-path': ['shell(bin/true)', 'sshfence\nshell(./fence.sh)'].map(fencing),
+  'invisible-character': [
+    { hadoop: { 'dfs.ha.fencing.methods': null, 'dfs.ha.fencing.methods\u00a0': 'sshfence' } },
+    { hadoop: { 'dfs.ha.automatic-failover.enabled': 'true\u200b' } },
+    { hadoop: { 'ha.zookeeper.quorum': 'z1:2181\uff0cz2:2181' } },
+  ],
   'white-space-in-value': [
+    { hadoop: { 'dfs.permissions.superusergroup': 'hadoop ' } },
     { hadoop: { 'dfs.namenode.shared.edits.dir': 'qjournal://j1:8485;j2:8485;j3:8485/ns1\n' } },
     { hadoop: { 'dfs.namenode.shared.edits.dir.ns1': 'qjournal://j1:8485; j2:8485; j3:8485/ns1' } },
     { hadoop: { 'ha.zookeeper.parent-znode': '/hadoop-ha ' } },

@@ -30,7 +30,7 @@ function locate(file: string, servers: readonly Endpoint[]): readonly AdminServe
       : '',
     file,
   );
-  const get = (key: string): string | undefined => zoo.findLast((each) => each.key === key)?.value.trim();
+  const get = (key: string): string | undefined => zoo.findLast((each) => each.key === key)?.value;
   if (get('admin.enableServer') === 'false') return [];
   const port = parseHostPort(`host:${get('admin.serverPort') ?? 8080}`)?.port;
   if (port === undefined) throw new LabError('BAD_CONFIG', `${file}: admin.serverPort is not a port from 1 to 65535`);

@@ -24,6 +24,7 @@ import {
 } from '../../config/hadoop/nameservice.js';
 import { ownNameNodeAddresses } from '../../config/hadoop/per-host.js';
 import { resolvedNameNodes } from '../../config/hadoop/without-ha.js';
+import { strayWarnings } from '../../config/hadoop/stray-settings.js';
 import type { Endpoint } from '../../host/host.js';
 import type { AdminServer } from '../admin-server.js';
 import { adminServersOf } from './admin-servers.js';
@@ -103,7 +104,7 @@ export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wan
   // A ZKFC prefers the quorum that is set for its nameservice.
   const quorumKey = keySet(files, QUORUM, nameservice);
   const conf = files.amended(new Map([[QUORUM, files.get(quorumKey) ?? '']]), files.sourceOf(quorumKey), []);
-  const usesHttps = conf.get('dfs.http.policy')?.trim().toUpperCase() === 'HTTPS_ONLY';
+  const usesHttps = conf.get('dfs.http.policy')?.toUpperCase() === 'HTTPS_ONLY';
   // An address without a suffix is that of the host that the files come from.
   const own = ownNameNodeAddresses(conf, addressedNameNodes(conf, nameservice));
   const nameNodes = addressedNameNodes(conf.amended(own.settings, dir, []), nameservice);
@@ -112,7 +113,7 @@ export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wan
   const servers = automaticFailover && conf.get(QUORUM) && tlsKey === undefined ? zooKeeperQuorum(conf) : [];
   const { admins, problem: adminProblem } = adminServersOf(dir, servers);
   const editsKey = keySet(conf, SHARED_EDITS, nameservice, nameNodes[0]?.nameNodeId);
-  const edits = conf.get(editsKey)?.trim() ?? '';
+  const edits = conf.get(editsKey) ?? '';
   const { journal, nodes } = edits.startsWith('qjournal:')
     ? parseQuorumJournal(edits, `${conf.sourceOf(editsKey)}: ${editsKey}`)
     : { journal: '', nodes: [] };
@@ -157,14 +158,14 @@ export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wan
     automaticFailover &&
       servers.length === 0 &&
       `ZooKeeper is not watched: ${tlsKey ? `${tlsKey} is set, and halab has no client certificate` : `${QUORUM} is not set`}.`,
-    ...own.warnings.map((warning) => `${warning}.`),
+    ...[...strayWarnings(files), ...own.warnings].map((warning) => `${warning}.`),
     nameNodes.length === 1 && resolved !== undefined && `${resolved.problem}. ${resolved.remedy}`,
     adminProblem !== undefined && adminProblem,
     trust.problem !== undefined && trust.problem,
   ].filter((note) => note !== false);
   const service = { nameservice, journal, automaticFailover, electionZnode: electionZnodeOf(conf, nameservice) };
   const map = { name: nameservice || 'hdfs', ...service, hosts: hostsOf(daemons) };
-  const usesKerberos = conf.get('hadoop.security.authentication')?.trim().toLowerCase() === 'kerberos';
+  const usesKerberos = conf.get('hadoop.security.authentication')?.toLowerCase() === 'kerberos';
   const security = { usesHttps, usesKerberos, trusted: trust.certificates };
   return {
     dir: isWebAddress(dir) ? dir : resolve(dir),

@@ -1,7 +1,9 @@
 /** Rules about settings that do not take effect as they are written. */
+import { withoutIds } from '../../config/hadoop/key-scopes.js';
 import { changedBy, judgeKeys } from '../../config/hadoop/misspelt.js';
 import { HADOOP_NAMES, splitKey, suffixesOf } from '../../config/hadoop/names.js';
 import { keySet, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
+import { straySettings } from '../../config/hadoop/stray-settings.js';
 import type { Rule } from '../finding.js';
 import { hasKey, RELEASES } from '../release.js';
 import { hadoopWhere } from '../subject.js';
@@ -11,10 +13,24 @@ const UNTRIMMED: Readonly<Record<string, string>> = {
   [SHARED_EDITS]: 'A NameNode accepts white space around the URI, but hdfs getconf -journalNodes fails to parse it.',
   'fs.defaultFS': 'Clients of Hadoop 3.3.6 fail to parse the address.',
   'ha.zookeeper.parent-znode': "It becomes part of the election znode's path.",
+  'dfs.permissions.superusergroup': 'It becomes part of the name, so the members of the group are no superusers.',
   'dfs.nameservice.id': 'It becomes part of the id, which then matches no nameservice.',
 };
 
 export const VALUE_RULES: readonly Rule[] = [
+  {
+    id: 'invisible-character',
+    severity: 'warning',
+    condition: 'setting-misread',
+    look: ({ conf }) =>
+      straySettings(conf).map(({ key, meant, problem, remedy }) => ({
+        title: problem,
+        detail: 'Hadoop trims only ASCII white space, and does not convert full-width punctuation.',
+        where: [{ ...hadoopWhere(conf, key), key: meant }],
+        correction: remedy,
+        changes: withoutIds(meant),
+      })),
+  },
   {
     id: 'white-space-in-value',
     severity: 'warning',
@@ -23,7 +39,9 @@ export const VALUE_RULES: readonly Rule[] = [
       Object.entries(UNTRIMMED).flatMap(([name, effect]) =>
         services
           .flatMap(({ id, nameNodeIds }) => nameNodeIds.map((nameNode) => keySet(conf, name, id, nameNode)))
-          .filter((key) => conf.get(key) && /\s/.test(conf.untrimmed(key) ?? ''))
+          .filter((key) => conf.get(key) && /[ \t\r\n]/.test(conf.untrimmed(key) ?? ''))
+          // Hadoop 3.4 trims fs.defaultFS.
+          .filter((key) => conf.typeOf(key) !== 'text')
           .map((key) => ({
             title: `${key} contains ${conf.untrimmed(key)?.includes('\n') ? 'a line break' : 'white space'}`,
             detail: `Hadoop does not always trim this key. ${effect}`,
