@@ -4,16 +4,17 @@
  * in virtual time. Nothing here runs the world: what waits, waits for events.
  */
 import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
-import { mappedRoles, seenBy } from '../base/cluster-map.js';
+import { controllerOf, mappedRoles, seenBy } from '../base/cluster-map.js';
 import type { HaState } from '../base/events.js';
 import { LabError } from '../base/errors.js';
-import { mapOfPlan } from '../cluster/plan/plan.js';
+import { mapOfPlan, nameNodesOfPlan, observersOfPlan } from '../cluster/plan/plan.js';
 import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import type { Host } from '../host/host.js';
 import type { RunningRole } from '../host/role.js';
 import type { RunCommand, World } from '../host/sim/index.js';
 import { SimCluster, type Service } from './sim-cluster.js';
 import { simulatedFencing, sshd, type FencingOptions } from './sim-fencing.js';
+import { transition } from './sim-promote.js';
 import { simRole, type SimPlan, type SimRole, type Tool } from './sim-roles.js';
 import { showsObserver } from './observer-state.js';
 
@@ -65,6 +66,8 @@ export class SimLab {
   readonly files: SimPlan['files'];
   readonly cluster: SimCluster;
   readonly roles: ReadonlyMap<string, SimRole>;
+  /** In the order of dfs.ha.namenodes, so the first is the one that starts as the active. */
+  readonly nameNodes: readonly MappedRole[];
   readonly user: string;
   /** For the world: what the roles' commands do. */
   readonly runCommand: RunCommand;
@@ -92,6 +95,8 @@ export class SimLab {
   readonly #written = new Set<string>();
   /** ZKFCs that have joined the election. */
   readonly #joined = new Set<string>();
+  /** The ids of the NameNodes that start as observers. */
+  readonly #plannedObservers: readonly string[];
   #leaderKnown = false;
   #waiting: (() => void)[] = [];
 
@@ -107,6 +112,8 @@ export class SimLab {
     this.map = this.targets = map;
     this.conf = drafted.cluster.conf;
     this.files = drafted.files;
+    this.nameNodes = nameNodesOfPlan(drafted.draft).flatMap(({ id }) => roles.get(id)?.role ?? []);
+    this.#plannedObservers = observersOfPlan(drafted.draft).map(({ id }) => id);
     this.roles = roles;
     this.user = user;
     this.cluster = new SimCluster(world, { supervised: options.supervised ?? false });
@@ -258,7 +265,10 @@ export class SimLab {
   async setUp(wanted: SetUp): Promise<void> {
     if (wanted === 'nothing') return;
     const of = (kind: MappedRole['kind']): readonly MappedRole[] => this.started.filter((role) => role.kind === kind);
-    const [first, ...others] = [...this.roles.values()].filter((role) => role.kind === 'namenode');
+    const [first, ...others] = this.nameNodes.flatMap(({ id }) => {
+      const role = this.roles.get(id);
+      return role?.kind === 'namenode' ? role : [];
+    });
     const { id, nameNodeId } = first!.role;
     await this.start([...of('zookeeper'), ...of('journalnode')]);
     const election = this.#formatElection(of('zkfc')[0]);
@@ -268,6 +278,10 @@ export class SimLab {
     await this.start([first!.role]);
     await Promise.all(others.map((role) => this.#tool(role, 'namenode -bootstrapStandby', role.bootstrap)));
     await this.start(of('namenode'));
+    // The ZKFC of an observer then never joins the election.
+    const observers = this.nameNodes.filter((it) => this.#plannedObservers.includes(it.id));
+    for (const it of observers)
+      await this.asProcess(it.host, `${it.id}-tool`, (host) => transition(host, this.user, it, 'transitionToObserver'));
     await election;
     const elects = wanted === 'active' && this.map.automaticFailover;
     // The other ZKFCs start later, so the first NameNode wins the election.
@@ -276,7 +290,8 @@ export class SimLab {
     await this.start(of('zkfc'));
     const wantedAt = of('datanode').length * of('namenode').length;
     await this.until('the DataNodes to register with every NameNode', () => this.#registered.size >= wantedAt);
-    const haveJoined = (): boolean => of('zkfc').every((it) => this.#joined.has(it.id) && this.sessions.has(it.id));
+    const candidates = of('zkfc').filter((zkfc) => !observers.some(({ id }) => controllerOf(this.map, id) === zkfc));
+    const haveJoined = (): boolean => candidates.every((it) => this.#joined.has(it.id) && this.sessions.has(it.id));
     if (!elects) return;
     await this.until('the other NameNodes to become standby', () => this.isSettled && haveJoined());
     await this.untilJournalNodesWrite();

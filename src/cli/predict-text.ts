@@ -109,20 +109,26 @@ const labelOf = ({ title, failure }: Predicted, columns: number): string => (has
 
 /** One row of the table, after the heading if it is the first. Columns are fixed, so rows can be printed one by one. */
 export function rowText(predicted: Predicted, isFirst: boolean, columns: number): string {
-  const { outcome, additions, error } = predicted;
   const row = (name: string, cells: readonly string[]): string => {
     const figures = cells.map((cell, index) => `${cell}  `.padEnd(CELL_COLUMNS[index] ?? 0)).join('');
     return `${name.padEnd(hasTitles(columns) ? TITLE_COLUMNS : NAME_COLUMNS)}  ${figures}`.trimEnd();
   };
   return [
     ...(isFirst ? ['', row('FAILURE', ['MEDIAN', 'P5-P95', 'ON APACHE', 'CLIENT RESUMES'])] : []),
-    row(labelOf(predicted, columns), [
-      error !== undefined && outcome.total === undefined ? 'unknown' : medianText(outcome),
-      rangeText(outcome.total),
-      additions.length === 0 || outcome.total === undefined ? '' : withApacheText(outcome.total, additions),
-      applicationText(outcome),
-    ]),
+    row(labelOf(predicted, columns), cellsOf(predicted)),
   ].join('\n');
+}
+
+function cellsOf({ outcome, additions, error, lastsUntilRepair }: Predicted): readonly string[] {
+  const { total } = outcome;
+  if (lastsUntilRepair && total !== undefined)
+    return [`down until a repair; the active aborts after ${medianText(outcome)}`];
+  return [
+    error !== undefined && total === undefined ? 'unknown' : medianText(outcome),
+    rangeText(total),
+    additions.length === 0 || total === undefined ? '' : withApacheText(total, additions),
+    applicationText(outcome),
+  ];
 }
 
 /** Explains each `+`, which marks a median that leaves out runs without an end. */
@@ -255,11 +261,13 @@ function keyText({ key, value, line, file, source, unseen }: Governing): string 
 
 // --- a varied key
 
+const ABORT_TIMES = ': down until a repair. The active aborts after';
+
 function variedText({ key, failures }: Varied): string {
   return failures
     .map(
-      ({ title, points }) =>
-        `${title}\n${table([
+      ({ failure, title, points }) =>
+        `${title}${failureOf(failure).measured === 'end' ? ABORT_TIMES : ''}\n${table([
           [`  ${key}`, 'P5', 'MEDIAN', 'P95', 'RUNS'],
           ...points.map(({ value, outcome, error }) => [
             `  ${value}`,

@@ -33,6 +33,8 @@ export interface TopologyHost {
   readonly roles: readonly RoleName[];
   /** How many its datanode stands for; absent: itself. */
   readonly dataNodes?: number;
+  /** The short or full form of its name, if the configuration also uses that. */
+  readonly aliases?: readonly string[];
 }
 
 export interface Topology {
@@ -57,6 +59,8 @@ const MANY_HOST = 'datanodes';
 const MOST_DATANODES = LIMITS.dataNodes.max;
 const HOST_KEYS = ['address', 'roles'];
 const NAME = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,62}$/;
+/** The limit of 63 characters applies to each label of a full name. */
+const HOST_NAME = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,252}$/;
 
 /** Reads a topology file. Throws LabError `CONFIG_MISSING`, `BAD_TOPOLOGY` naming file, line and key. */
 export function readTopology(file: string): Topology {
@@ -167,7 +171,7 @@ function topologyFrom({ document, lines }: ParsedYaml, file: string, invalid: Ya
   );
   for (const { key, value } of hostsEntry.value.items) {
     const hostName = isScalar(key) ? scalarText(key) : '';
-    if (!NAME.test(hostName))
+    if (!HOST_NAME.test(hostName))
       throw bad(startOf(key), `"${hostName}" is not a valid host name`, 'use letters, digits, ., _ and -');
     let address: string | undefined;
     let rolesNode: unknown = value;

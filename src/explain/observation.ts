@@ -13,7 +13,10 @@ export interface Member {
   displayName: string;
   host?: string;
   address?: string;
+  /** The one by which the ZKFCs call it, if they do: the lifeline port, the service port or the clients' port. */
   port?: string;
+  /** Those that its own log shows. */
+  otherPorts?: readonly string[];
   nameservice?: string;
 }
 

@@ -151,7 +151,11 @@ function clientPorts(core: NameNodeCore, gate: Gate, web: WebFace): ClientPorts 
       web.attach(core);
       web.serveClients(localCalls(audited(core, calls, 'webhdfs')));
       core.rpcServers = await openRpc(host, core, gate, loggedCalls(core, held.queueing(audited(core, calls, 'rpc'))));
-      host.log.info(`NameNode RPC up at: ${config.rpc.host}:${config.rpc.port}`);
+      for (const [name, at] of [
+        ['RPC', config.rpc],
+        ['service RPC', config.serviceRpc],
+      ] as const)
+        if (at !== undefined) host.log.info(`NameNode ${name} up at: ${at.host}:${at.port}`);
       if (lifetime.isEnding) await close();
     },
     close,
@@ -183,6 +187,8 @@ async function openRpc(
   };
   const alignment = config.stateContext ? core.stateContext : undefined;
   const servers: RpcServer[] = [];
+  const { lifelineRpc } = config.bind;
+  if (lifelineRpc) host.log.info(`Lifeline RPC server is binding to ${lifelineRpc.host}:${lifelineRpc.port}`);
   for (const more of [config.bind.serviceRpc, config.bind.lifelineRpc])
     if (more !== undefined) servers.push(await createRpcServer(host, more, options));
   servers.push(await createRpcServer(host, config.bind.rpc, { ...options, alignment }));

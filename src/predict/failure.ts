@@ -100,7 +100,7 @@ export const FAILURES: readonly Failure[] = [
     name: 'journal-majority-dark',
     title: 'a majority of the JournalNodes is unreachable',
     measured: 'end',
-    meaning: 'until the active NameNode aborts; HDFS comes back when a majority answers',
+    meaning: 'until the active NameNode aborts; HDFS stays down until a majority answers and a NameNode is running',
     needsZkfc: false,
     strike: (stage) => {
       const all = rolesWhere(stage, ({ kind }) => kind === 'journalnode').map(({ id }) => id);

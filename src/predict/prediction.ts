@@ -29,6 +29,8 @@ export interface Predicted {
   readonly title: string;
   /** What the time means, where it is not the time to the next write. */
   readonly meaning: string | undefined;
+  /** No timer ends this outage. `outcome` then has the time until the active NameNode aborts. */
+  readonly lastsUntilRepair: boolean;
   readonly outcome: Outcome;
   readonly governed: readonly PhaseGoverned[];
   /** For how long an application waits beyond that. */
@@ -82,13 +84,14 @@ export function predictedOf(
   samples: readonly Sample[],
   error?: string,
 ): Predicted {
-  const { title, meaning } = failureOf(failure);
+  const { title, meaning, measured } = failureOf(failure);
   const { conf } = drafted.cluster;
   const isPingTimeout = !conf.getBoolean('ipc.client.ping');
   return {
     failure,
     title,
     meaning,
+    lastsUntilRepair: measured === 'end',
     outcome: outcomeOf(samples),
     governed: PHASES.flatMap((phase) => {
       const seen = new Set(samples.flatMap(({ keys }) => keys?.[phase] ?? []));

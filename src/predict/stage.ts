@@ -9,6 +9,7 @@ import { assert, LabError } from '../base/errors.js';
 import { quorumLength, weightOf, type Voting } from '../base/quorum.js';
 import type { RunningConfig } from '../base/running-config.js';
 import type { Drafted } from '../cluster/plan/draft.js';
+import { nameNodesOfPlan, observersOfPlan } from '../cluster/plan/plan.js';
 import { runningConfigOf } from '../config/quorum-peer-config.js';
 import { found } from './found.js';
 import type { Timing } from './timing.js';
@@ -42,13 +43,14 @@ export async function openStage(drafted: Drafted, seed: number, timing: Timing, 
   const config = servers[0] && (await drafted.zooConfig(servers[0].host, sidOf(servers[0])));
   const ensemble = config && runningConfigOf(config);
   const voters = servers.filter((server) => ensemble?.voters.includes(sidOf(server)));
-  const nameNodes = roles.filter(({ kind }) => kind === 'namenode');
+  const observers = observersOfPlan(drafted.draft);
+  const nameNodes = nameNodesOfPlan(drafted.draft).filter((role) => !observers.includes(role));
   const wanted = place(nameNodes, { voters, groups: ensemble?.groups }, timing);
   const plan = withFirst(drafted, wanted.active);
   const arena = await openSimArena({ drafted: plan, seed, setUp: 'nothing', observable: false });
   const { lab, map, world } = arena;
   const mapped = mappedRoles(map);
-  const [active, standby] = mapped.filter(({ kind }) => kind === 'namenode');
+  const [active, standby] = lab.nameNodes;
   assert(active !== undefined && standby !== undefined, 'the nameservice has two NameNodes');
   const zkfc = map.automaticFailover ? controllerOf(map, active.id) : undefined;
   let leader: MappedRole | undefined;
@@ -102,5 +104,6 @@ function withFirst(drafted: Drafted, nameNode: Placed): Drafted {
     ...host,
     roles: first(host.roles, ({ id }) => id === nameNode.id).filter(({ kind }) => hasDataNodes || kind !== 'datanode'),
   }));
-  return { ...drafted, draft: { ...drafted.draft, hosts } };
+  const nameNodeOrder = first(nameNodesOfPlan(drafted.draft), ({ id }) => id === nameNode.id).map(({ id }) => id);
+  return { ...drafted, draft: { ...drafted.draft, hosts, nameNodeOrder } };
 }

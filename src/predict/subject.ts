@@ -6,6 +6,7 @@
 import { dirname } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { readCluster } from '../cluster/plan/hadoop-conf.js';
+import { formAmong } from '../cluster/plan/short-names.js';
 import { selectFiles } from '../cluster/plan/select-files.js';
 import { environmentOfCopy, readForLab } from '../cluster/plan/zoo-for-lab.js';
 import { stubAndReport } from '../config/env-files.js';
@@ -228,7 +229,7 @@ export async function subjectOf(given: SubjectFiles): Promise<Subject> {
     services,
     quorum,
     zoo,
-    servers: attempt(() => serversOf(zoo)) ?? [],
+    servers: (attempt(() => serversOf(zoo)) ?? []).map((it) => ({ ...it, host: formAmong(it.host, quorum) })),
     refused,
   };
 }

@@ -84,7 +84,14 @@ export function fencingConcerns(cluster: Cluster, zkfc: RoleState, target: RoleS
     const hasJournalNodes = cluster.ofKind('journalnode').length > 0;
     return hasJournalNodes ? concerns : [...concerns, unverified('fencing', 'unchecked', summary)];
   }
-  const evidence = `${KEY} has no method that is known to succeed without the old active's host.`;
+  const login = unverified('fencing', 'unchecked', 'the ssh key and login of sshfence');
+  // A method with an unknown result, such as a power-off script, is no evidence that fencing fails.
+  const rest = config.fencing.filter(({ type }) => type !== 'ssh');
+  if (rest.some((method) => methodProblem(cluster, zkfc, target, method)?.level === 'unknown')) {
+    const summary = `that the fencing script succeeds if ${target.host} is lost, when sshfence cannot`;
+    return [...concerns, unverified('fencing-needs-host', 'unchecked', summary), login];
+  }
+  const evidence = `${KEY} has no method that can succeed without the old active's host.`;
   const needsHost = problemOf(
     target,
     'degraded',
@@ -92,11 +99,7 @@ export function fencingConcerns(cluster: Cluster, zkfc: RoleState, target: RoleS
     evidence,
     advise('fencing-needs-host'),
   );
-  return [
-    ...concerns,
-    ...concernOf('fencing-needs-host', [needsHost], { names }),
-    unverified('fencing', 'unchecked', 'the ssh key and login of sshfence'),
-  ];
+  return [...concerns, ...concernOf('fencing-needs-host', [needsHost], { names }), login];
 }
 
 const isHanging = (method: FenceOutline): boolean => method.type === 'constant' && method.takesMs > HANGING_MS;

@@ -1,4 +1,11 @@
 /** The timers that really expired, from the simulated network, the commands that ran and the roles' logs. */
+import { mappedRoles } from '../../src/base/cluster-map.js';
+import { VENDORS } from './production/vendors.mjs';
+
+const ZOO_TIMERS = {
+  fast: { tickTime: 500, syncLimit: 6, initLimit: 20 },
+  production: { tickTime: 2000, syncLimit: 5, initLimit: 10 },
+};
 
 const NO_ANSWER = String.raw`no answer from \S+ within (\d+) ms`;
 const LOGGED = [
@@ -24,7 +31,7 @@ const JOURNAL_CALLS = {
 };
 
 /** Each is `{ key, valueMs, atMs }`. */
-export function trueExpiries({ truth: { logs, connects }, conf, result }) {
+export function trueExpiries({ truth: { logs, connects }, conf, map, shape }) {
   const configured = (key, atMs) => ({ key, valueMs: conf.getTimeMs(key), atMs });
   const ofLogs = logs.flatMap(({ role, text, atMs }) => {
     for (const [key, pattern] of LOGGED) {
@@ -38,8 +45,8 @@ export function trueExpiries({ truth: { logs, connects }, conf, result }) {
     }
     const silence = /following the leader: the leader.*was silent for (\d+) ms/.exec(text);
     if (silence) {
-      const limits =
-        result.profile === 'fast' ? { syncLimit: 3000, initLimit: 10_000 } : { syncLimit: 10_000, initLimit: 20_000 };
+      const { tickTime, syncLimit, initLimit } = VENDORS[shape.vendor]?.zoo ?? ZOO_TIMERS[shape.profile];
+      const limits = { syncLimit: syncLimit * tickTime, initLimit: initLimit * tickTime };
       return Object.entries(limits).flatMap(([key, valueMs]) => (valueMs <= silence[1] ? { key, valueMs, atMs } : []));
     }
     const timeout = /Timed out waiting (\d+)ms for a quorum/.exec(text);
@@ -52,7 +59,8 @@ export function trueExpiries({ truth: { logs, connects }, conf, result }) {
       .filter((call, index, calls) => calls.indexOf(call) === index)
       .map((call) => ({ key: `dfs.qjournal.${call}.timeout.ms`, valueMs: Number(timeout[1]), atMs }));
   });
-  const calls = connects.filter(({ port }) => port === 9000);
+  const { ports, httpPort } = mappedRoles(map).find(({ kind }) => kind === 'namenode');
+  const calls = connects.filter(({ port }) => port !== httpPort && ports.includes(port));
   const ofNetwork = calls.flatMap(({ role, host, outcome, timeoutMs, atMs }, index) => {
     if (outcome === 'CONNECT_TIMEOUT') return { key: 'ipc.client.connect.timeout', valueMs: timeoutMs, atMs };
     if (outcome === 'open') return [];

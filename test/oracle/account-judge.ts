@@ -137,7 +137,7 @@ function partiesOf({ truth, result }, { cause }, stated, untilMs) {
   }
   const { fault } = between(truth.faults, 0, untilMs).find((each) => describeFault(each.fault) === stated) ?? {};
   if (fault) return fault.on ?? [...fault.from, ...fault.to];
-  const [, subject] = /^(\w+) (?:killed|stopped|paused|aborted|lost power)$/.exec(stated) ?? [];
+  const [, subject] = /^([\w.-]+) (?:killed|stopped|paused|aborted|lost power)$/.exec(stated) ?? [];
   const ids = result.hosts.find(({ name }) => name === subject)?.roles.map(({ id }) => id) ?? [subject];
   return between(truth.ends, 0, untilMs + 1000).some(({ role }) => ids.includes(role)) ? [subject] : undefined;
 }

@@ -192,7 +192,7 @@ export async function runCase(seed, runDrill, options) {
       record: (entry) => truth.endMs === undefined && entries.push(entry),
       supervisor: { before, path: '/drill', mayBegin, restore },
     });
-    return { result, entries, truth, before, background, steps, map: arena.map, conf: arena.conf };
+    return { result, entries, truth, before, background, steps, shape, map: arena.map, conf: arena.conf };
   };
   return inCase(seed, work, options?.shape && { shape: options.shape }).finally(() => spy.mockRestore());
 }

@@ -4,7 +4,7 @@ import * as account from '../../src/account/account.js';
 import { runDrill } from '../../src/drill/runner/run.js';
 import { complaintsAbout } from './account-judge.js';
 import { complaintsAboutSequence, runSequence } from './account-sequence.js';
-import { seedsOf, trialsOf } from './seeds.js';
+import { productionSeeds, seedsOf, trialsOf } from './seeds.js';
 
 /**
  * Reports of the same millisecond, an end that is reported during the fence, probes that events overtake, a ZKFC
@@ -14,7 +14,7 @@ import { seedsOf, trialsOf } from './seeds.js';
 const HARD_SEEDS = process.env.ORACLE_SEEDS
   ? []
   : [11, 15, 25, 360330, 417699, 530020, 763491, 791589, 870196, 880014, 880082, 880220, 950964];
-const seeds = [...seedsOf(1, 5), ...HARD_SEEDS];
+const seeds = [...seedsOf(1, 5), ...productionSeeds(1), ...HARD_SEEDS];
 
 const trials = trialsOf(async (seed) => {
   const run = await runSequence(seed, runDrill);

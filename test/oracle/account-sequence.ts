@@ -7,7 +7,8 @@ import { describeFault } from '../../src/base/fault-text.js';
 import { isSettled, rolesOf } from '../../src/observe/cluster-state.js';
 import { SimScreen } from '../dashboard/sim-screen.js';
 import { runCase } from './account-run.js';
-import { diceOf, drawShape } from './cases.js';
+import { drawShape } from './cases.js';
+import { diceOf } from './dice.mjs';
 import { MOST_LATE_MS, MOST_MISDATED_MS, withLateEvents } from './late-events.js';
 import { msOf, readPanel } from './panel.js';
 

@@ -9,7 +9,7 @@ import { complaintsAbout } from './account-judge.js';
 import { ACCOUNT_MUTANTS } from './account-mutants.js';
 import { runCase } from './account-run.js';
 import { DEFAULT_SHAPE, weightedSeeds } from './cases.js';
-import { seedsOf, trialsOf } from './seeds.js';
+import { productionSeeds, seedsOf, trialsOf } from './seeds.js';
 
 /**
  * Unrelated steps and faults beside the cause, very brief service, a promotion as the run ends, the retry of a
@@ -22,7 +22,7 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
       60316, 80343, 80638, 80787, 80880, 120040, 120282, 120951, 130197, 130693, 255018, 377144, 1143199, 986604, 88163,
       285180, 81752, 470160, 829264, 790165,
     ];
-const seeds = [...seedsOf(1, 40), ...HARD_SEEDS, ...weightedSeeds()];
+const seeds = [...seedsOf(1, 40), ...productionSeeds(4), ...HARD_SEEDS, ...weightedSeeds()];
 const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 
 const trials = trialsOf(async (seed) => {

@@ -1,16 +1,16 @@
 /** Random cases for the oracles: a topology, timers, stored blocks and up to three faults, all decided by one seed. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { simCommand } from '../../src/api/sim-commands.js';
 import { openSimArena, runInSim } from '../../src/arena/sim.js';
-import { SeededRandom } from '../../src/base/prng.js';
 import { draftPlan } from '../../src/cluster/plan/draft.js';
-import { topologyYaml } from '../../src/config/topology.js';
-import { writeClusterFiles } from '../../src/cluster/cluster-files.js';
 import { sleep } from '../../src/host/host.js';
 import { isExtended } from '../extent.js';
+import { writeShape } from './cluster-files.mjs';
+import { diceOf } from './dice.mjs';
 import { injectRandomFault } from './faults.js';
+import { drawWithPlainIds, FIRST_PRODUCTION_SEED } from './production/draw.mjs';
 import { drawVoting, FIRST_WEIGHTED_SEED, loseServers, votingKeys } from './voting.js';
 
 /** Seeds with ZooKeeper groups and weights. The gate runs only the `offsets` that a count of servers gets wrong. */
@@ -18,15 +18,6 @@ export function weightedSeeds(...offsets) {
   if (process.env.ORACLE_SEEDS) return [];
   const more = isExtended ? Array.from({ length: 30 }, (_, index) => index) : [];
   return [...new Set([...offsets, ...more])].map((offset) => FIRST_WEIGHTED_SEED + offset);
-}
-
-export function diceOf(seed, stream) {
-  const random = new SeededRandom(seed, stream);
-  return {
-    below: (bound) => random.below(bound),
-    chance: (share) => random.unit() < share,
-    pick: (values) => values[random.below(values.length)],
-  };
 }
 
 const TIMERS = {
@@ -60,6 +51,7 @@ const FENCING = [
 
 /** The cluster of a seed. `settings` maps Hadoop's keys to values. */
 export function drawShape(seed) {
+  if (seed >= FIRST_PRODUCTION_SEED) return drawWithPlainIds(seed);
   const { pick, chance } = diceOf(seed, 1);
   const timers = Object.entries(TIMERS).flatMap(([key, values]) => (chance(0.25) ? [[key, String(pick(values))]] : []));
   return {
@@ -93,31 +85,9 @@ export const DEFAULT_SHAPE = {
 
 /** What `openSimArena` and `runSimulated` take. */
 export async function draftShape(shape) {
-  const { profile, zookeepers, journalNodes, nameNodes, dataNodes, dedicated, settings } = shape;
-  const offset = dedicated ? Math.max(zookeepers, journalNodes, dataNodes) : 0;
-  const hosts = Array.from(
-    { length: Math.max(zookeepers, journalNodes, dataNodes, offset + nameNodes) },
-    (_, index) => ({
-      name: `m${index + 1}`,
-      roles: [
-        ...(index < zookeepers ? ['zookeeper'] : []),
-        ...(index < journalNodes ? ['journalnode'] : []),
-        ...(index >= offset && index < offset + nameNodes ? ['namenode', 'zkfc'] : []),
-        ...(index < dataNodes ? ['datanode'] : []),
-      ],
-    }),
-  );
-  const addresses = hosts.slice(offset, offset + nameNodes).flatMap(({ name }, index) => [
-    [`dfs.namenode.rpc-address.hdfs-cluster.nn${index + 1}`, `${name}:9000`],
-    [`dfs.namenode.http-address.hdfs-cluster.nn${index + 1}`, `${name}:50070`],
-  ]);
   const dir = mkdtempSync(join(tmpdir(), 'halab-oracle-'));
   try {
-    const topology = { kind: 'counted', zookeepers, journalNodes, nameNodes };
-    const overrides = { hadoop: [...addresses, ...Object.entries(settings)], zoo: votingKeys(shape), unset: [] };
-    const file = writeClusterFiles({ name: 'oracle', file: 'oracle', profile, topology, overrides }, dir);
-    writeFileSync(file, topologyYaml('oracle', hosts));
-    return await draftPlan(file);
+    return await draftPlan(writeShape(shape, dir, { name: 'oracle', zoo: votingKeys(shape) }));
   } finally {
     rmSync(dir, { recursive: true });
   }

@@ -6,7 +6,7 @@ import { sleep } from '../../src/host/host.js';
 import { endRuns, mutated } from '../sim/compiled.js';
 import { DEFAULT_SHAPE, weightedSeeds } from './cases.js';
 import { judgeHeadlines } from './headline.js';
-import { seedsOf, tally, trialsOf } from './seeds.js';
+import { productionSeeds, seedsOf, tally, trialsOf } from './seeds.js';
 
 /** Compound faults in which it is hard to tell whether a failover can proceed. */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
@@ -22,7 +22,7 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
 const RARE_SEEDS = process.env.ORACLE_SEEDS
   ? []
   : [269729, 477484, 151981, 1105016, 941252, 870155, 870341, 870469, 499945, 1296759, 1296761, 729789];
-const seeds = [...seedsOf(1, 25), ...HARD_SEEDS, ...RARE_SEEDS, ...weightedSeeds(24)];
+const seeds = [...seedsOf(1, 25), ...productionSeeds(3), ...HARD_SEEDS, ...RARE_SEEDS, ...weightedSeeds(24)];
 
 const trials = trialsOf(judgeHeadlines);
 

@@ -32,7 +32,7 @@ const WORDS = [
 ];
 
 const cardWord = (text, id) => new RegExp(`│.${id} +(?:[^\\w ] )?([^│]*)`).exec(text)?.[1];
-const statusWord = (text, id) => new RegExp(`^m\\d+ +${id} +(.*)`, 'm').exec(text)?.[1];
+const statusWord = (text, id) => new RegExp(`^(?!active )\\S+ +${id} +(.*)`, 'm').exec(text)?.[1];
 const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 const isSettled = ({ kind, process, state }) =>
   kind !== 'namenode' || process === 'down' || state === 'active' || state === 'standby';

@@ -6,7 +6,7 @@ import { PLAIN_STYLE } from '../../src/report/text-page.js';
 import { dist, endRuns, mutated } from '../sim/compiled.js';
 import { DEFAULT_SHAPE, inCase, weightedSeeds } from './cases.js';
 import { falseStatements, witnessedKill, witnessOutageMs } from './kill-active.js';
-import { seedsOf } from './seeds.js';
+import { productionSeeds, seedsOf } from './seeds.js';
 
 afterAll(endRuns);
 
@@ -20,15 +20,17 @@ async function expectClean({ arena, hdfs }) {
   expect((await arena.command(['zkCli.sh', 'ls', '/'])).stdout).toMatch(/\[(hadoop-ha, )?zookeeper\]/);
 }
 
-test.each([...seedsOf(1, 10), ...weightedSeeds()])('random faults before the round and at the kill, seed %i', (seed) =>
-  inCase(seed, async ({ arena, dice, injectFaults }) => {
-    const faults = await injectFaults();
-    const target = dice.pick(['active', 'active', 'active', 'zkfc', 'host', 'jn', 'zk-leader']);
-    const sabotages = [holdSafeMode(arena), () => kill(arena, 'standby'), () => kill(arena, 'jn:majority')];
-    const sabotage = target === 'active' && dice.chance(0.4) ? dice.pick(sabotages) : undefined;
-    const seen = await witnessedKill(arena, { target, sabotage });
-    expect(falseStatements(seen), [target, ...faults, ...seen.said].join('\n')).toEqual([]);
-  }),
+test.each([...seedsOf(1, 10), ...productionSeeds(3), ...weightedSeeds()])(
+  'random faults before the round and at the kill, seed %i',
+  (seed) =>
+    inCase(seed, async ({ arena, dice, injectFaults }) => {
+      const faults = await injectFaults();
+      const target = dice.pick(['active', 'active', 'active', 'zkfc', 'host', 'jn', 'zk-leader']);
+      const sabotages = [holdSafeMode(arena), () => kill(arena, 'standby'), () => kill(arena, 'jn:majority')];
+      const sabotage = target === 'active' && dice.chance(0.4) ? dice.pick(sabotages) : undefined;
+      const seen = await witnessedKill(arena, { target, sabotage });
+      expect(falseStatements(seen), [target, ...faults, ...seen.said].join('\n')).toEqual([]);
+    }),
 );
 
 test.each(['active', 'zkfc', 'host', 'jn', 'zk-leader'])('--target %s passes with a dead DataNode', (target) =>

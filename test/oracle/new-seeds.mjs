@@ -11,6 +11,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
+import { FIRST_PRODUCTION_SEED } from './production/draw.mjs';
 
 const SHARES = { 'test/sim/campaigns.slow.test.ts': 7 };
 /** Long enough for the start of vitest and V8's warm-up not to matter. */
@@ -18,6 +19,7 @@ const BATCH_MS = 60_000;
 const FIRST_BATCH_SEEDS = 7;
 /** Smaller seeds are in the suite. From a million on, seeds also draw ZooKeeper's groups; see voting.ts. */
 const [FIRST_SEED, FIRST_WEIGHTED_SEED, LAST_WEIGHTED_SEED] = [10_000, 1_000_000, 1_300_000];
+const PRODUCTION = [FIRST_PRODUCTION_SEED + FIRST_SEED, FIRST_PRODUCTION_SEED + 1_000_000];
 
 const root = join(import.meta.dirname, '../..');
 const { values, positionals } = parseArgs({
@@ -44,7 +46,9 @@ const all = readdirSync(join(root, 'test'), { recursive: true })
     const text = readFileSync(join(root, 'test', name), 'utf8');
     if (!/^import .*\bseedsOf\b.*\/seeds\.js';$/m.test(text)) return [];
     const lastSeed = text.includes('weightedSeeds') ? LAST_WEIGHTED_SEED : FIRST_WEIGHTED_SEED;
-    return { file: `test/${name}`, lastSeed, drawn: 0, spentMs: 0, running: 0, judged: new Set(), failed: new Set() };
+    const textbook = name.includes('production') ? [] : [[FIRST_SEED, lastSeed]];
+    const ranges = textbook.length === 0 || text.includes('productionSeeds') ? [...textbook, PRODUCTION] : textbook;
+    return { file: `test/${name}`, ranges, drawn: 0, spentMs: 0, running: 0, judged: new Set(), failed: new Set() };
   });
 const unknown = positionals.find((part) => !all.some(({ file }) => file.includes(part)));
 if (unknown) usageError(`No oracle matches ${unknown}. These exist:\n${all.map(({ file }) => file).join('\n')}`);
@@ -63,7 +67,8 @@ function fail(oracle, seeds, pattern, message) {
 }
 
 async function runBatch(oracle, count, report) {
-  const first = randomInt(FIRST_SEED, oracle.lastSeed - count);
+  const [from, to] = oracle.ranges[randomInt(oracle.ranges.length)];
+  const first = randomInt(from, to - count);
   const range = `${first}-${first + count - 1}`;
   const pattern = `seed (${Array.from({ length: count }, (_, at) => first + at).join('|')})$`;
   const words = ['run', oracle.file, '-t', pattern, '--reporter=json', `--outputFile=${report}`];

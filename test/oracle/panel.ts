@@ -58,7 +58,7 @@ const EFFECTS = [
 function partiesOf({ truth, faults }, stated) {
   const { fault } = truth.faults.find((each) => describeFault(each.fault) === stated) ?? {};
   if (fault) return fault.on ?? [...fault.from, ...fault.to];
-  const [, subject, verb] = /^(\w+) (killed|stopped|paused|lost power)$/.exec(stated) ?? [];
+  const [, subject, verb] = /^([\w.-]+) (killed|stopped|paused|lost power)$/.exec(stated) ?? [];
   const isInjected = (line) => (verb === 'lost power' ? /power/i.test(line) : line.split(' ').includes(subject));
   return subject !== undefined && faults.some(isInjected) ? [subject] : undefined;
 }

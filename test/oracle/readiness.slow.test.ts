@@ -9,7 +9,7 @@ import { isExtended } from '../extent.js';
 import { endRuns, mutated } from '../sim/compiled.js';
 import { inCase, weightedSeeds } from './cases.js';
 import { brokePromise, isFalseAlarm, trial } from './readiness-trial.js';
-import { seedsOf, tally, trialsOf } from './seeds.js';
+import { productionSeeds, seedsOf, tally, trialsOf } from './seeds.js';
 import { LIMIT_MS } from './takeover.js';
 import { FIRST_WEIGHTED_SEED } from './voting.js';
 
@@ -30,7 +30,7 @@ const isWaiting = ({ map, state }) => advisesWaiting(assessReadiness(map, state)
 
 afterAll(endRuns);
 
-test.for([...new Set([...SEEDS, ...HARD_SEEDS, ...WEIGHTED_SEEDS])])(
+test.for([...new Set([...SEEDS, ...HARD_SEEDS, ...WEIGHTED_SEEDS, ...productionSeeds(8)])])(
   'a takeover follows at-risk, a prompt one follows ready, and an advised wait ends: seed %i',
   async (seed) => {
     const result = await trials.of(seed);

@@ -1,3 +1,5 @@
+import { FIRST_PRODUCTION_SEED } from './production/draw.mjs';
+
 /**
  * The seeds of generated tests. `npm run test:seeds` finds each file that calls `seedsOf`, sets ORACLE_SEEDS=FROM-TO,
  * and runs the tests whose names end in "seed N".
@@ -6,6 +8,10 @@ export function seedsOf(from, to) {
   const [first, last = first] = process.env.ORACLE_SEEDS?.split('-').map(Number) ?? [from, to];
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
+
+/** The first `count` seeds that draw production clusters. `npm run test:seeds` draws more for each file that calls it. */
+export const productionSeeds = (count) =>
+  process.env.ORACLE_SEEDS ? [] : seedsOf(FIRST_PRODUCTION_SEED + 1, FIRST_PRODUCTION_SEED + count);
 
 /** Runs each seed once, for its own test and for those that judge all seeds together. */
 export function trialsOf(run) {

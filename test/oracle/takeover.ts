@@ -7,8 +7,8 @@ import { sleep } from '../../src/host/host.js';
 
 /** A healthy cluster with the slowest timers of cases.ts takes over in about 3.5 s. */
 export const PROMPT_MS = 5000;
-/** A takeover that has not happened by then has failed. */
-export const LIMIT_MS = 600_000;
+/** A takeover that has not happened by then has failed. A health check can try to connect 46 times for 20 s. */
+export const LIMIT_MS = 1_000_000;
 
 let clients = 0;
 

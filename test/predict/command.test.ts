@@ -52,6 +52,12 @@ describe('halab predict', () => {
     expect(err).toContain('the prediction is incomplete');
   });
 
+  test('an outage that no timer ends is not shown as the time until the abort', async () => {
+    const args = ['configs/book', '--failure', 'journal-majority-dark', '--runs', '1', '--jobs', '1'];
+    expect((await halab(...args)).out).toMatch(/ {2}down until a repair; the active aborts after 20 s$/m);
+    expect(JSON.parse((await halab(...args, '--json')).out).predicted).toMatchObject([{ lastsUntilRepair: true }]);
+  });
+
   test('the table comes before the findings, within 100 columns', async () => {
     const { out } = await halab('configs/book', '--failure', 'active-killed', '--runs', '1', '--jobs', '1');
     expect(out).toMatch(/^configs\/book: [^]*^FAILURE .*\n.*killed +1\.0 s [^]*^Findings: /m);

@@ -5,7 +5,7 @@ import { assessReadiness } from '../../src/readiness/assess.js';
 import { groupFindings } from '../../src/readiness/groups.js';
 import { readinessLine } from '../../src/readiness/text.js';
 import { DEFAULT_SHAPE, drawShape, inCase } from '../oracle/cases.js';
-import { seedsOf } from '../oracle/seeds.js';
+import { productionSeeds, seedsOf } from '../oracle/seeds.js';
 
 const faultKey = async (arena, fault) => `fault ${(await arena.inflict(fault)).id}`;
 
@@ -57,18 +57,20 @@ function afterFaults(seed, count, judge) {
   return inCase(seed, work, { shape });
 }
 
-test.for([...seedsOf(1, 30), 618_490, 618_494, 897_607])('one fault gives one group: seed %i', (seed) =>
-  afterFaults(seed, 1, (groups, injected, aborted) => {
-    const own = groups.filter(({ summary, findings: [first] }) =>
-      first.rootCauses.length === 0
-        ? !UNTIED.test(summary) && !first.roles.some((id) => aborted.includes(id))
-        : keysOf(first).every((key) => injected.includes(key)),
-    );
-    expect(
-      own.map(({ findings: [first] }) => keysOf(first)),
-      own.map(({ summary }) => summary).join('; '),
-    ).toEqual(own.length === 0 ? [] : [injected]);
-  }),
+test.for([...seedsOf(1, 30), ...productionSeeds(4), 618_490, 618_494, 897_607])(
+  'one fault gives one group: seed %i',
+  (seed) =>
+    afterFaults(seed, 1, (groups, injected, aborted) => {
+      const own = groups.filter(({ summary, findings: [first] }) =>
+        first.rootCauses.length === 0
+          ? !UNTIED.test(summary) && !first.roles.some((id) => aborted.includes(id))
+          : keysOf(first).every((key) => injected.includes(key)),
+      );
+      expect(
+        own.map(({ findings: [first] }) => keysOf(first)),
+        own.map(({ summary }) => summary).join('; '),
+      ).toEqual(own.length === 0 ? [] : [injected]);
+    }),
 );
 
 test.for([...seedsOf(101, 115), 73_695])('two faults are not merged: seed %i', (seed) =>

@@ -4,6 +4,7 @@ import { journalNodesOf } from '../../config/hadoop/cluster.js';
 import { keySet, sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
 import type { RoleName, Topology } from '../../config/topology.js';
 import type { Described, Draft } from './draft.js';
+import { answersTo } from './short-names.js';
 
 /** Throws LabError `BAD_TOPOLOGY`, `BAD_CONFIG`. */
 export function checkDraft(topology: Topology, hosts: Draft['hosts'], described: Described): void {
@@ -63,7 +64,7 @@ function checkPortsDiffer(hosts: Draft['hosts'], source: string): void {
 
 function checkAllPlaced(topology: Topology, hosts: Draft['hosts'], { cluster, ensemble }: Described): void {
   const places = (kind: RoleName, host: string): boolean =>
-    hosts.some((candidate) => sameHost(candidate.name, host) && candidate.roles.some((role) => role.kind === kind));
+    hosts.some((candidate) => answersTo(candidate, host) && candidate.roles.some((role) => role.kind === kind));
   const need = (kind: RoleName, host: string, why: string): void => {
     if (places(kind, host)) return;
     throw new LabError(

@@ -16,6 +16,7 @@ import type { Described, Draft, Drafted } from './draft.js';
 import { checkDraft, unserved } from './draft-checks.js';
 import type { PlannedRole } from './plan.js';
 import { planDataNodes, planRoles } from './plan-roles.js';
+import { answersTo } from './short-names.js';
 
 /**
  * As `draftPlan`, from the texts of core-site.xml, hdfs-site.xml, zoo.cfg and the files that they name. `texts` maps
@@ -50,22 +51,21 @@ export function draftOf(topology: Topology, described: Described): Draft {
   const hosts: Draft['hosts'][number][] = topology.hosts.map((host) => {
     const isWritten = ensemble.written !== undefined || ownFile(ensemble.own, host.name)?.written !== undefined;
     const zooFile = isWritten ? undefined : zooFileFor(ensemble, host.name)?.file;
-    const aliases = aliasesOf(topology, host.name, described);
+    const aliases = aliasesOf(topology, host, described);
     return {
       name: host.name,
       ...(aliases.length === 0 ? {} : { aliases }),
       ...(zooFile === undefined ? {} : { zooFile }),
       wanted: host.address,
       roles: host.roles.flatMap((kind) =>
-        kind === 'datanode' ? dataNodesOn(host) : planRoles(kind, host.name, topology.source, described),
+        kind === 'datanode' ? dataNodesOn(host) : planRoles(kind, host, topology.source, described),
       ),
     };
   });
   checkDraft(topology, hosts, described);
   // Hosts that run nothing: a name that the lab does not know might be one of somebody's own network.
   for (const { host } of unserved(described))
-    if (!hosts.some(({ name, aliases = [] }) => [name, ...aliases].some((known) => sameHost(known, host))))
-      hosts.push({ name: host, wanted: undefined, roles: [] });
+    if (!hosts.some((known) => answersTo(known, host))) hosts.push({ name: host, wanted: undefined, roles: [] });
   checkLimit('hosts', hosts.length, topology.source);
   const [service, ...others] = clusterServices(cluster);
   const mapped = ({ id, journal, automaticFailover, electionZnode }: Nameservice): MappedService => ({
@@ -89,15 +89,16 @@ export function draftOf(topology: Topology, described: Described): Draft {
 }
 
 /** Names that only a NameNode's further addresses, or ZooKeeper's other files, have: its host answers to them too. */
-function aliasesOf(topology: Topology, host: string, { cluster, ensemble }: Described): string[] {
+function aliasesOf(topology: Topology, listed: TopologyHost, { cluster, ensemble }: Described): string[] {
+  const { name: host, aliases = [] } = listed;
   const known = (name: string): boolean => topology.hosts.some((other) => sameHost(other.name, name));
   const names = cluster.nameservices
     .flatMap(({ nameNodes }) => nameNodes)
-    .filter(({ rpc }) => sameHost(rpc.host, host))
+    .filter(({ rpc }) => answersTo(listed, rpc.host))
     .flatMap(({ serviceRpc, lifelineRpc, http, https }) => [serviceRpc, lifelineRpc, http, https])
     .flatMap((address) => (address === undefined ? [] : [address.host.toLowerCase()]));
   for (const server of ensemble.servers)
-    if (sameHost(server.host, host)) names.push(...(server.aliases ?? []).map((name) => name.toLowerCase()));
+    if (answersTo(listed, server.host)) names.push(...(server.aliases ?? []).map((name) => name.toLowerCase()));
   const own = sameHost(host, 'localhost') ? LOOPBACK.filter((name) => name !== host.toLowerCase()) : [];
-  return [...own, ...new Set(names.filter((name) => !known(name) && !isWildcard(name)))];
+  return [...own, ...new Set([...aliases, ...names].filter((name) => !known(name) && !isWildcard(name)))];
 }

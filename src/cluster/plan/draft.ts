@@ -36,6 +36,7 @@ import { draftOf } from './draft-values.js';
 import { BOOK_SERVER, quorumOf, readBookOn, readCluster, type ClusterFiles, type ReadOptions } from './hadoop-conf.js';
 import { selectFiles, type Selected, type SelectedFiles } from './select-files.js';
 import { withSameHosts } from './same-hosts.js';
+import { withShortNames } from './short-names.js';
 import { readForLab, serverConfig, type Surroundings } from './zoo-for-lab.js';
 import { withNameNodeOrder } from './name-node-order.js';
 import { citingOriginals, reworded } from './copy-places.js';
@@ -126,7 +127,8 @@ async function draftFiles(path: string, overrides: DraftOverrides): Promise<Draf
   const { cluster, ensemble } = described;
   const compose = overrides.projects?.find((project) => isProjectOf(project, cluster)) ?? before?.compose;
   const derived = given === undefined ? dataNodeHosts(cluster, before, compose) : undefined;
-  const topology = given ?? deriveTopology(hadoopDir, cluster.nameservices, ensemble, files, derived!.hosts);
+  const listed = given ?? deriveTopology(hadoopDir, cluster.nameservices, ensemble, files, derived!.hosts);
+  const { topology, warnings } = withShortNames(listed, described, (given ?? before)?.hosts ?? []);
   const planned = draftOf({ ...topology, name: overrides.name ?? topology.name, profile }, described);
   const ordered = withNameNodeOrder(given === undefined ? withDataNodeIds(planned, before) : planned, cluster, before);
   const draft = compose === undefined ? ordered : withCompose(ordered, compose, before);
@@ -136,7 +138,9 @@ async function draftFiles(path: string, overrides: DraftOverrides): Promise<Draf
     runtimes: given?.runtimes,
     files: DISK,
     zooConfig: (host, sid) => serverConfig(ensemble, host, sid),
-    warnings: overrides.omitsWarnings ? [] : warningsAbout(selected, described, draft, derived?.warning),
+    warnings: overrides.omitsWarnings
+      ? []
+      : [...warningsAbout(selected, described, draft, derived?.warning), ...warnings],
   };
 }
 

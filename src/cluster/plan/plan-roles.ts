@@ -7,6 +7,7 @@ import { apartFrom, DATANODE_KEYS, freePort, JOURNALNODE_KEYS } from '../../conf
 import type { RoleName, TopologyHost } from '../../config/topology.js';
 import type { Described } from './draft.js';
 import type { PlannedRole } from './plan.js';
+import { answersTo } from './short-names.js';
 
 /** `first`: the number of the first one here. `isOnlyHost`: no other has DataNodes, and this one may have several. */
 export function planDataNodes(
@@ -50,16 +51,17 @@ export function planDataNodes(
 
 export function planRoles(
   kind: Exclude<RoleName, 'datanode'>,
-  host: string,
+  listed: TopologyHost,
   source: string,
   described: Described,
 ): PlannedRole[] {
+  const host = listed.name;
   const { cluster, ensemble } = described;
   const misplaced = (what: string, remedy: string): LabError =>
     new LabError('BAD_TOPOLOGY', `${source}: hosts.${host}: ${what}`, { remedy });
   switch (kind) {
     case 'zookeeper': {
-      const servers = ensemble.servers.filter((candidate) => sameHost(candidate.host, host));
+      const servers = ensemble.servers.filter((candidate) => answersTo(listed, candidate.host));
       if (servers.length === 0)
         throw misplaced(
           `the host has the zookeeper role, but ${ensemble.source} has no server.N=${host}:…`,
@@ -80,11 +82,11 @@ export function planRoles(
       });
     }
     case 'journalnode':
-      return planJournalNodes(host, described, misplaced);
+      return planJournalNodes(listed, described, misplaced);
     case 'namenode':
     case 'zkfc': {
       const here = cluster.nameservices.flatMap((service) =>
-        service.nameNodes.filter(({ rpc }) => sameHost(rpc.host, host)).map((node) => ({ service, node })),
+        service.nameNodes.filter(({ rpc }) => answersTo(listed, rpc.host)).map((node) => ({ service, node })),
       );
       if (here.length === 0 && !hasExternalNameNode(cluster, host))
         throw misplaced(
@@ -126,19 +128,22 @@ function hasExternalNameNode({ conf }: HadoopCluster, host: string): boolean {
 
 /** Apache's files for a JournalNode have no suffixes: of several on a host, each has its own values above them. */
 function planJournalNodes(
-  host: string,
+  listed: TopologyHost,
   { cluster, copies }: Described,
   misplaced: (what: string, remedy: string) => LabError,
 ): PlannedRole[] {
   const { conf, nameservices, journalHttpPort } = cluster;
+  const host = listed.name;
   const all = journalNodesOf(cluster);
-  const here = all.filter((node) => sameHost(node.host, host));
+  const here = all.filter((node) => answersTo(listed, node.host));
   if (here.length === 0)
     throw misplaced(
       'the host has the journalnode role, but dfs.namenode.shared.edits.dir does not name it',
       `Add ${host}:8485 to dfs.namenode.shared.edits.dir, or remove journalnode from this host.`,
     );
-  const nameNodes = nameservices.flatMap((service) => service.nameNodes).filter(({ rpc }) => sameHost(rpc.host, host));
+  const nameNodes = nameservices
+    .flatMap((service) => service.nameNodes)
+    .filter(({ rpc }) => answersTo(listed, rpc.host));
   const taken = new Set([
     ...here.map(({ port }) => port),
     ...nameNodes.flatMap(({ rpc, http, zkfcPort }) => [rpc.port, http.port, zkfcPort]),
@@ -162,7 +167,7 @@ function planJournalNodes(
       directories.add(`${key} ${settings[key]}`);
     }
     const users = nameservices.filter(({ journal }) =>
-      journal.nodes.some((other) => sameHost(other.host, host) && other.port === node.port),
+      journal.nodes.some((other) => answersTo(listed, other.host) && other.port === node.port),
     );
     const role = { id, kind: 'journalnode', host, ports: [node.port, httpPort], httpPort } as const;
     const isAsInFiles = isAlone && Object.keys(said).length === 0;

@@ -3,7 +3,7 @@
  * the user's files, and kept as lab.json.
  */
 import { mappedServices, seenBy, serves } from '../../base/cluster-map.js';
-import type { ClusterMap, MappedRole } from '../../base/cluster-map.js';
+import type { ClusterMap, MappedRole, MappedService } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import type { ComposeProject } from '../../config/compose/project.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
@@ -143,7 +143,9 @@ export function nameNodesOfPlan({ hosts, nameNodeOrder = [] }: Placement): reado
 }
 
 /** The NameNodes that start as observers. The first of a nameservice never does. */
-export function observersOfPlan(plan: Plan): readonly PlannedRole[] {
+export function observersOfPlan(
+  plan: Placement & MappedService & Pick<Plan, 'observers' | 'others'>,
+): readonly PlannedRole[] {
   const { observers = 0 } = plan;
   if (observers === 0) return [];
   return mappedServices(plan).flatMap(({ nameservice }) =>

@@ -5,9 +5,20 @@
 import type { Ensemble } from '../../config/ensemble.js';
 import { journalNodesOf, type HadoopCluster } from '../../config/hadoop/cluster.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
+import { formAmong } from './short-names.js';
+
+/** A server takes the quorum's form of its name, short or full. */
+function inQuorumsForm(ensemble: Ensemble, { quorum }: HadoopCluster): Ensemble {
+  const servers = ensemble.servers.map((server) => {
+    const host = formAmong(server.host, quorum);
+    return host === server.host ? server : { ...server, host, aliases: [server.host, ...(server.aliases ?? [])] };
+  });
+  return { ...ensemble, servers };
+}
 
 /** As many as the quorum names, and none by the same name: then they are the same, in that order. */
-export function withSameHosts(ensemble: Ensemble, cluster: HadoopCluster): Ensemble {
+export function withSameHosts(written: Ensemble, cluster: HadoopCluster): Ensemble {
+  const ensemble = inQuorumsForm(written, cluster);
   const { servers, source, warnings } = ensemble;
   const { quorum } = cluster;
   const strangers =

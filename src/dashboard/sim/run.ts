@@ -7,7 +7,6 @@ import type { OnOutput } from '../../arena/arena.js';
 import { inspectSim } from '../../arena/sim-inspector.js';
 import { SimMessages, type SimMessage } from '../../arena/sim-messages.js';
 import { openSimArena, type SimArena, type SimCommand } from '../../arena/sim.js';
-import { mappedRoles } from '../../base/cluster-map.js';
 import { LabError } from '../../base/errors.js';
 import type { StampedEvent } from '../../base/events.js';
 import type { Drafted } from '../../cluster/plan/draft.js';
@@ -135,16 +134,10 @@ export class SimRun {
 
   /** Without automatic failover, the command that repeats the start's promotion of the first NameNode. */
   get promotion(): readonly string[] | undefined {
-    const [first = '', second] = this.#nameNodeIds;
+    const [first = '', second] = this.arena.lab.nameNodes.map(({ nameNodeId = '' }) => nameNodeId);
     const { automaticFailover, nameservice } = this.arena.map;
     if (automaticFailover || second === undefined) return undefined;
     return ['hdfs', 'haadmin', '-ns', nameservice, '-transitionToActive', first];
-  }
-
-  get #nameNodeIds(): readonly string[] {
-    return mappedRoles(this.arena.map).flatMap(({ kind, nameNodeId = '' }) =>
-      kind === 'namenode' ? [nameNodeId] : [],
-    );
   }
 
   get messages(): readonly SimMessage[] {
@@ -220,16 +213,12 @@ export class SimRun {
     await world.run({ untilMs: this.#startMs });
   }
 
-  async #setUp({ drafted, isWriting = false }: SimSetup): Promise<void> {
-    const { arena } = this;
-    const { observers = 0 } = drafted.draft;
+  async #setUp({ isWriting = false }: SimSetup): Promise<void> {
+    const { arena, promotion } = this;
     await arena.lab.setUp('active');
-    const haadmin = ['hdfs', 'haadmin', '-ns', arena.map.nameservice];
-    const ids = observers === 0 ? [] : this.#nameNodeIds.slice(1).slice(-observers);
-    const commands = ids.map((id) => [...haadmin, '-transitionToObserver', '--forcemanual', id]);
-    for (const argv of this.promotion ? [...commands, this.promotion] : commands) {
-      const { exitCode, stderr } = await arena.command(argv, { stdin: 'Y\n' });
-      if (exitCode !== 0) throw new LabError('NOT_READY', `${argv.join(' ')} failed: ${stderr.trim()}`);
+    if (promotion !== undefined) {
+      const { exitCode, stderr } = await arena.command(promotion, { stdin: 'Y\n' });
+      if (exitCode !== 0) throw new LabError('NOT_READY', `${promotion.join(' ')} failed: ${stderr.trim()}`);
     }
     if (isWriting) this.#pace = new Pace(arena.clock, { pauseMs: PAUSE_MS, calmMs: CALM_PAUSE_MS, lanes: 1 });
     this.#setWriter(isWriting);

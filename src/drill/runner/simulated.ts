@@ -1,7 +1,6 @@
 /** A drill in virtual time, at one seed: a simulated cluster of the drill's files, under all checks. */
 import { openSimArena, runInSim, type SimArena, type SimCommand } from '../../arena/sim.js';
 import { promote } from '../../arena/sim-promote.js';
-import { mappedRoles } from '../../base/cluster-map.js';
 import type { ArenaListener } from '../../arena/arena.js';
 import type { Draft, Drafted } from '../../cluster/plan/draft.js';
 import { Violations, type Check } from '../../checks/check.js';
@@ -47,7 +46,7 @@ export async function runSimulated(drill: Drill, options: SimulatedOptions): Pro
   });
   const opened = arena;
   const meta = metaOf(drill, opened.map, { mode: 'sim', seed, repeat });
-  const [first, second] = mappedRoles(opened.map).filter(({ kind }) => kind === 'namenode');
+  const [first, second] = opened.lab.nameNodes;
   const promotes = drill.begin === 'settled' && !opened.map.automaticFailover && second !== undefined;
   try {
     return await runInSim(opened, async () => {

@@ -38,7 +38,18 @@ export class Members {
 
   find(text: string): Member | undefined {
     const endpoint = parseEndpoint(text);
-    return this.all.find((each) => each.port === endpoint.port && isSameHost(each, endpoint));
+    const hasPort = ({ port, otherPorts = [] }: Member): boolean => [port, ...otherPorts].includes(endpoint.port);
+    return this.all.find((each) => hasPort(each) && isSameHost(each, endpoint));
+  }
+
+  /**
+   * A NameNode has up to three RPC ports, and an excerpt need not show that they belong together. So an unknown port
+   * is taken to be that of its host's only NameNode, if others are known and all are on hosts of their own.
+   */
+  near(text: string): Member | undefined {
+    const placed = this.all.filter(({ host }) => host !== undefined);
+    const areApart = placed.every((one) => placed.every((other) => one === other || !isSameHost(one, other)));
+    return this.find(text) ?? (placed.length > 1 && areApart ? this.onHost(text)[0] : undefined);
   }
 
   at(text: string): Member {
@@ -55,7 +66,7 @@ export class Members {
     const info = name === 'breadcrumb' && hex !== undefined ? decodeBreadcrumb(hex) : undefined;
     if (info === undefined) return undefined;
     // People rename the hosts in a paste, but not inside the breadcrumb, so it never adds a member.
-    const member = this.find(`${info.hostname}:${info.port}`);
+    const member = this.near(`${info.hostname}:${info.port}`);
     if (member === undefined) return undefined;
     member.nameservice ??= info.nameserviceId;
     if (/^nn\d+$/.test(info.namenodeId)) member.id ||= info.namenodeId;
@@ -73,7 +84,7 @@ export class Members {
     const keyOf = ({ host = 'zzz', address, port }: Member): string => `${host} ${address} ${port}`;
     this.all.sort((a, b) => keyOf(a).localeCompare(keyOf(b), 'en', { numeric: true }));
     for (const [id, address] of this.#peers) {
-      const member = this.find(address);
+      const member = this.near(address);
       if (member !== undefined) member.id ||= id;
     }
     const taken = new Set<string>();

@@ -45,10 +45,16 @@ export function withMembers(streams: readonly Stream[], members: Members): reado
   const paired = split.filter(({ kind }) => kind === 'namenode' || kind === 'zkfc');
   // The NameNode lines of a paste that names two NameNodes can be from either, or from both.
   for (const stream of paired) if (isAmbiguous(stream, paired, members)) stream.member = members.add();
+  for (const stream of paired)
+    stream.member ??= endpointsOf(stream)
+      .map((it) => members.find(it))
+      .find(Boolean);
   for (const stream of paired) stream.member ??= byAddress(stream, paired, members);
   for (const stream of paired) stream.member ??= byContext(stream, paired, members) ?? members.add();
-  for (const { member, matches, labId } of paired) {
+  for (const stream of paired) {
+    const { member, matches, labId } = stream;
     if (member === undefined) continue;
+    member.otherPorts = [...(member.otherPorts ?? []), ...endpointsOf(stream).flatMap((it) => it.split(':').slice(1))];
     member.nameservice ??= firstValue(matches, 'nameservice');
     if (labId !== undefined) member.id = labId.replace('zkfc', 'nn');
   }
@@ -104,13 +110,20 @@ const only = <T>(items: readonly T[]): T | undefined => (new Set(items).size ===
 
 const OWN_ADDRESS = /host = [\w.-]+\/((?!127\.0\.[01]\.1\b)[\d.]+)/;
 
+/** The addresses of a stream's own NameNode. The one that the ZKFCs use comes last. */
+function endpointsOf({ matches }: Stream): readonly string[] {
+  const logged = [...new Set(matches.flatMap(({ values }) => values.self ?? []))];
+  const lifeline = matches.find(named('lifeline-bound'))?.values.port;
+  return [...logged, ...(lifeline ? logged.slice(0, 1).map((it) => it.replace(/\d+$/, lifeline)) : [])];
+}
+
 function byAddress(stream: Stream, all: readonly Stream[], members: Members): Member | undefined {
-  const endpoints = stream.matches.flatMap(({ values }) => values.self ?? []);
-  const exact = endpoints.map((endpoint) => members.find(endpoint)).find(Boolean);
-  if (exact !== undefined) return exact;
-  // The service address, which the ZKFC uses, is logged last.
-  const endpoint = endpoints.at(-1);
-  if (endpoint !== undefined) return members.at(endpoint);
+  const endpoint = endpointsOf(stream).at(-1);
+  if (endpoint !== undefined) {
+    const near = members.near(endpoint);
+    const isTaken = all.some(({ kind, member }) => kind === stream.kind && member === near);
+    return near === undefined || isTaken ? members.at(endpoint) : near;
+  }
   const hosts = [firstValue(stream.matches, 'host'), fileHost(stream)].filter((host) => host !== undefined);
   // The JVM's name for its host can differ from the configured one.
   const address = stream.matches

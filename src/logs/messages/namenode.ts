@@ -4,7 +4,12 @@ import type { Pattern } from './pattern.js';
 const by = ['namenode'] as const;
 
 export const NAMENODE_MESSAGES = {
-  'rpc-up': { by, text: ['NameNode RPC up at: {self}', 'NameNode service RPC up at: {self}'] },
+  'rpc-up': {
+    by,
+    text: ['NameNode RPC up at: {self}', 'NameNode service RPC up at: {self}', 'NameNode lifeline RPC up at: {self}'],
+  },
+  // Before Hadoop 3.4, only this shows the lifeline port. Its host can be a wildcard.
+  'lifeline-bound': { by, text: ['Lifeline RPC server is binding to {_}:{port}'] },
   'nameservice': { by, text: ['Determined nameservice ID: {nameservice}'] },
   'ha-setting': { by, text: ['HA Enabled: {word}'] },
   'image-loaded': { by, text: ['Loaded image for txid'], enters: 'starting' },

@@ -1,27 +1,8 @@
 // What a seed decides: a cluster, and the faults of one incident. Odd seeds are compound.
-import { writeFileSync } from 'node:fs';
-import { SeededRandom } from '../../../dist/base/prng.js';
-import { writeClusterFiles } from '../../../dist/cluster/cluster-files.js';
-import { topologyYaml } from '../../../dist/config/topology.js';
+import { writeShape } from '../../oracle/cluster-files.mjs';
+import { diceOf } from '../../oracle/dice.mjs';
+import { drawWithPlainIds, FIRST_PRODUCTION_SEED } from '../../oracle/production/draw.mjs';
 import { DISTRACTIONS, OBSTACLES, ROUTINES, TRIGGERS } from './faults.mjs';
-
-export function diceOf(seed, stream) {
-  const random = new SeededRandom(seed, stream);
-  const pick = (values) => values[random.below(values.length)];
-  return {
-    below: (bound) => random.below(bound),
-    chance: (share) => random.unit() < share,
-    pick,
-    shuffle: (values) =>
-      values
-        .map((value) => [random.unit(), value])
-        .sort(([a], [b]) => a - b)
-        .map(([, value]) => value),
-    /** The name of a table's entry that passes the test, by weight. */
-    name: (table, test) =>
-      pick(Object.entries(table).flatMap(([name, it]) => (test(it) ? Array(it.weight ?? 1).fill(name) : []))),
-  };
-}
 
 const JOURNAL_CALLS = 'write-txns start-segment finalize-segment select-input-streams get-journal-state new-epoch'
   .concat(' prepare-recovery accept-recovery')
@@ -30,6 +11,8 @@ const JOURNAL_CALLS = 'write-txns start-segment finalize-segment select-input-st
 /** `limitMs` bounds a takeover, and `noticeMs` the release of the lock. A JVM on a busy machine meets `short`. */
 export const TIMERS = {
   production: { profile: 'production', limitMs: 260_000, noticeMs: 70_000 },
+  // Those of a production cluster.
+  drawn: { limitMs: 320_000, noticeMs: 90_000 },
   fast: { profile: 'fast', limitMs: 140_000, noticeMs: 8000 },
   short: {
     profile: 'fast',
@@ -57,9 +40,10 @@ export function drawCluster(seed, { live = false } = {}) {
   const { pick, chance } = diceOf(seed, 1);
   const cluster = { dedicated: chance(0.5), fencing: pick(FENCING) };
   if (live) return { ...cluster, timers: 'short', zookeepers: 3, journalNodes: 3, nameNodes: 2 };
+  if (seed >= FIRST_PRODUCTION_SEED) return { ...drawWithPlainIds(seed), ...cluster, timers: 'drawn' };
   return {
     ...cluster,
-    timers: pick(Object.keys(TIMERS)),
+    timers: pick(['production', 'fast', 'short']),
     zookeepers: pick([1, 3, 3, 3, 3, 3, 5]),
     journalNodes: pick([3, 3, 3, 3, 5]),
     nameNodes: pick([2, 2, 2, 2, 3]),
@@ -102,25 +86,7 @@ export const describePlan = ({ trigger, lasts, obstacles, distraction, routines 
 
 /** Writes the cluster's configuration, and returns its topology file. */
 export function writeCluster(cluster, settings, dir) {
-  const { zookeepers, journalNodes, nameNodes, dedicated, fencing } = cluster;
-  const { profile, zoo = {}, settings: timers } = TIMERS[cluster.timers];
-  const offset = dedicated ? Math.max(zookeepers, journalNodes) : 0;
-  const hosts = Array.from({ length: Math.max(zookeepers, journalNodes, offset + nameNodes) }, (_, index) => ({
-    name: `m${index + 1}`,
-    roles: [
-      ...(index < zookeepers ? ['zookeeper'] : []),
-      ...(index < journalNodes ? ['journalnode'] : []),
-      ...(index >= offset && index < offset + nameNodes ? ['namenode', 'zkfc'] : []),
-    ],
-  }));
-  const addresses = hosts.slice(offset, offset + nameNodes).flatMap(({ name }, index) => [
-    [`dfs.namenode.rpc-address.hdfs-cluster.nn${index + 1}`, `${name}:9000`],
-    [`dfs.namenode.http-address.hdfs-cluster.nn${index + 1}`, `${name}:50070`],
-  ]);
-  const hadoop = [...addresses, ...Object.entries({ ...timers, 'dfs.ha.fencing.methods': fencing, ...settings })];
-  const topology = { kind: 'counted', zookeepers, journalNodes, nameNodes };
-  const overrides = { hadoop, zoo: Object.entries(zoo), unset: [] };
-  const file = writeClusterFiles({ name: 'truth', file: 'truth', profile, topology, overrides }, dir);
-  writeFileSync(file, topologyYaml('truth', hosts));
-  return file;
+  const { profile, zoo = {}, settings: timers = cluster.settings } = TIMERS[cluster.timers];
+  const all = { ...timers, 'dfs.ha.fencing.methods': cluster.fencing, ...settings };
+  return writeShape({ ...cluster, profile, settings: all }, dir, { name: 'truth', zoo: Object.entries(zoo) });
 }

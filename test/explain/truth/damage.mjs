@@ -1,5 +1,5 @@
 // Damages a case's logs as their collection does. Each kind maps logs to logs; `offsetMs` is the true clock offset.
-import { diceOf } from './cases.mjs';
+import { diceOf } from '../../oracle/dice.mjs';
 
 const STAMP = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d),(\d{3})/gm;
 const OFFSETS_MS = [5000, 20_000, 47_000, 300_000, 3_600_000, 8 * 3_600_000];

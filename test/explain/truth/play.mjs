@@ -3,7 +3,8 @@ import { mappedRoles } from '../../../dist/base/cluster-map.js';
 import { FailoverProxyShell } from '../../../dist/hdfs-client/failover-proxy-shell.js';
 import { sleep } from '../../../dist/host/host.js';
 import { nameNodesOf, PATIENT } from '../../../dist/workload/writer.js';
-import { diceOf, TIMERS } from './cases.mjs';
+import { TIMERS } from './cases.mjs';
+import { diceOf } from '../../oracle/dice.mjs';
 import { DISTRACTIONS, ids, OBSTACLES, ROUTINES, TRIGGERS } from './faults.mjs';
 import { Stage } from './stage.mjs';
 

@@ -9,7 +9,8 @@ import { openSimArena, runInSim } from '../../../dist/arena/sim.js';
 import { mappedRoles } from '../../../dist/base/cluster-map.js';
 import { draftPlan } from '../../../dist/cluster/plan/draft.js';
 import { lineLog } from '../../../dist/host/live/log.js';
-import { describePlan, diceOf, drawCluster, drawIncident, drawRoutine, writeCluster } from './cases.mjs';
+import { describePlan, drawCluster, drawIncident, drawRoutine, writeCluster } from './cases.mjs';
+import { diceOf } from '../../oracle/dice.mjs';
 import { playIncident, playRoutine, recover, startWriter } from './play.mjs';
 import { DiscardedError } from './stage.mjs';
 
@@ -65,7 +66,7 @@ export function simulatedLogs() {
       if (type === 'RoleStopped')
         write(wallMs, role, code === 0 ? 'info' : 'error', `Exiting with status ${code}: ${reason}`);
       if (type === 'RolePaused') pausedAt.set(target, wallMs);
-      if (type !== 'RoleResumed' || !target.startsWith('nn')) return;
+      if (type !== 'RoleResumed' || /^(zk|jn|dn)/.test(target)) return;
       const length = `pause of approximately ${Math.round(wallMs - pausedAt.get(target))}ms`;
       write(wallMs, target, 'warn', `Detected pause in JVM or host machine (eg GC): ${length}\nNo GCs detected`);
     },

@@ -1,7 +1,7 @@
 // A running cluster, simulated or live, and the condition into which the generator has put each of its roles.
 import { mappedRoles } from '../../../dist/base/cluster-map.js';
 import { sleep } from '../../../dist/host/host.js';
-import { isSettled } from '../../../dist/observe/cluster-state.js';
+import { isSettled, rolesOf } from '../../../dist/observe/cluster-state.js';
 import { ids } from './faults.mjs';
 
 /** The run did not go as planned, so its truth is unknown. */
@@ -57,9 +57,10 @@ export class Stage {
     };
     if (!(await this.until(isReady, this.timers.limitMs, 1000))) this.discard('the cluster did not settle');
     [this.active] = this.all('namenode').filter(({ id }) => id === state.active);
-    this.standbys = this.all('namenode').filter((role) => role !== this.active);
+    const stateOf = (id) => rolesOf(state).find((role) => role.id === id).haState;
+    this.standbys = this.all('namenode').filter(({ id }) => stateOf(id) === 'STANDBY');
     [this.activeZkfc] = this.all('zkfc').filter(({ host }) => host === this.active.host);
-    this.standbyZkfcs = this.all('zkfc').filter((role) => role !== this.activeZkfc);
+    this.standbyZkfcs = this.all('zkfc').filter((role) => this.standbys.some(({ host }) => host === role.host));
     await this.roll();
   }
 
@@ -153,8 +154,9 @@ export class Stage {
     this.arena.command(['hdfs', ...line.split(' ')]).catch(() => {});
   }
 
-  async admin({ host }, ...words) {
-    const { exitCode, stderr } = await this.arena.command(['hdfs', 'dfsadmin', '-fs', `hdfs://${host}:9000`, ...words]);
+  async admin({ host, ports }, ...words) {
+    const fs = `hdfs://${host}:${ports[0]}`;
+    const { exitCode, stderr } = await this.arena.command(['hdfs', 'dfsadmin', '-fs', fs, ...words]);
     if (exitCode !== 0) this.discard(`dfsadmin ${words.join(' ')} failed: ${stderr.split('\n')[0]}`);
   }
 

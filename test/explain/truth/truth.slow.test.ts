@@ -1,7 +1,7 @@
 /** explain on a few random incidents. `measure.mjs` runs more seeds, and replays a failure. */
 import { expect, test } from 'vitest';
 import { explain } from '../../../src/api/explain.js';
-import { seedsOf } from '../../oracle/seeds.js';
+import { productionSeeds, seedsOf } from '../../oracle/seeds.js';
 import { DAMAGE_NAMES } from './damage.mjs';
 import { evaluate, failuresOf, replayLine } from './evaluate.mjs';
 import { recordSimulated } from './record.mjs';
@@ -23,18 +23,21 @@ test.each(seeds(12))('the incident of seed %i, with intact and damaged logs', as
 });
 
 // A new seed may get an incomplete answer, but no false one. A run that does not go as planned has no truth.
-test.for(seedsOf(13, 14))('intact logs lead to no false statement: seed %i', async (seed, { skip }) => {
-  const recorded = await recordSimulated(seed);
-  skip(recorded.discarded !== undefined, recorded.discarded);
-  const result = await evaluate(recorded, 'intact');
-  const isLogged = result.logs.some(({ text, firstLine }) => text.split('\n').length > firstLine);
-  skip(!isLogged, 'every daemon that could have logged the incident was lost with it');
-  expect(result, replayLine(recorded, 'intact')).toMatchObject({
-    isFalseAllClear: false,
-    wrongCauses: [],
-    inventedOffsets: 0,
-  });
-});
+test.for([...seedsOf(13, 14), ...productionSeeds(4)])(
+  'intact logs lead to no false statement: seed %i',
+  async (seed, { skip }) => {
+    const recorded = await recordSimulated(seed);
+    skip(recorded.discarded !== undefined, recorded.discarded);
+    const result = await evaluate(recorded, 'intact');
+    const isLogged = result.logs.some(({ text, firstLine }) => text.split('\n').length > firstLine);
+    skip(!isLogged, 'every daemon that could have logged the incident was lost with it');
+    expect(result, replayLine(recorded, 'intact')).toMatchObject({
+      isFalseAllClear: false,
+      wrongCauses: [],
+      inventedOffsets: 0,
+    });
+  },
+);
 
 test.each([
   ['a restart of the NameNode that an earlier incident made active is reported', 400_037, 'intact'],

@@ -1,6 +1,8 @@
 /** Draws two or three overlapping faults. Each names its targets by what they are when it is injected. */
 import { isDeepStrictEqual } from 'node:util';
-import { DEFAULT_SHAPE, diceOf, drawShape } from '../cases.js';
+import { DEFAULT_SHAPE, drawShape } from '../cases.js';
+import { diceOf } from '../dice.mjs';
+import { FIRST_PRODUCTION_SEED } from '../production/draw.mjs';
 
 const signal = (verb, ...targets) => ({ verb, targets });
 const link = (type, from, to, more) => ({ fault: { type, from: [from], to: [to].flat(), ...more } });
@@ -53,7 +55,7 @@ const OTHER = [
 /** `atMs`, `untilMs` and `repairMs` count from the start. At `repairMs`, an operator repairs everything. */
 export function drawCase(seed) {
   const { pick, chance, below } = diceOf(seed, 5);
-  const drawn = chance(0.5) ? DEFAULT_SHAPE : drawShape(seed);
+  const drawn = chance(0.5) && seed < FIRST_PRODUCTION_SEED ? DEFAULT_SHAPE : drawShape(seed);
   const settings = { ...drawn.settings, 'dfs.ha.automatic-failover.enabled': 'true' };
   const kinds = [pick(AIMED), pick(chance(0.15) ? AIMED : OTHER)];
   if (chance(0.4)) kinds.push(pick(chance(0.3) ? AIMED : OTHER));

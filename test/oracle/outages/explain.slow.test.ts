@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { explain } from '../../../src/api/explain.js';
 import { explanationText } from '../../../src/explain/output/text.js';
 import { DEFAULT_SHAPE } from '../cases.js';
-import { seedsOf, trialsOf } from '../seeds.js';
+import { productionSeeds, seedsOf, trialsOf } from '../seeds.js';
 import { drawCase } from './draw.js';
 import { judgeExplain, recordRun } from './explain.js';
 
@@ -19,9 +19,12 @@ const REGRESSIONS = process.env.ORACLE_SEEDS
 const SAMPLE = seedsOf(1, 10);
 const trials = trialsOf(async (seed) => judgeExplain(await recordRun(seed)));
 
-test.each([...SAMPLE, ...REGRESSIONS])("explain has the panel's phases: seed %i", async (seed) => {
-  expect((await trials.of(seed)).flatMap(({ differences }) => differences)).toEqual([]);
-});
+test.each([...SAMPLE, ...REGRESSIONS, ...productionSeeds(3)])(
+  "explain has the panel's phases: seed %i",
+  async (seed) => {
+    expect((await trials.of(seed)).flatMap(({ differences }) => differences)).toEqual([]);
+  },
+);
 
 test('a failed promotion is its own step', async () => {
   const faults = [

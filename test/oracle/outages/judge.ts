@@ -2,7 +2,7 @@
  * Judges the list of outages against independent writers, and the faults that it names against runs of the same seed
  * without them.
  */
-import { WRITE_EVERY_MS } from './run.js';
+import { WRITE_EVERY_MS } from '../writers.mjs';
 
 /** A writer misses up to two attempts at each end of an outage. */
 const STEP_MS = 5 * WRITE_EVERY_MS;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { causesOf } from '../../../src/account/outage.js';
 import { outagesOf } from '../../../src/dashboard/history/outages.js';
 import { DEFAULT_SHAPE } from '../cases.js';
-import { seedsOf, trialsOf } from '../seeds.js';
+import { productionSeeds, seedsOf, trialsOf } from '../seeds.js';
 import { complaintsAboutFaults, complaintsAboutList } from './judge.js';
 import { contradictionsIn, panelWatcher, WRITER_PAUSE_MS } from './panel.js';
 import { historiesOf, runOutages } from './run.js';
@@ -17,7 +17,7 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
       703824, 703848, 699046, 692837, 692850, 692855, 784614, 784639, 372587, 353309, 263303, 129341, 766918, 751003,
       100906, 934182, 934183, 778831, 763999,
     ];
-const seeds = [...seedsOf(1, 8), ...HARD_SEEDS];
+const seeds = [...seedsOf(1, 8), ...productionSeeds(2), ...HARD_SEEDS];
 
 const listedOf = ({ services }, { endMs }) =>
   outagesOf(services, endMs).map(({ outage }) => ({

@@ -3,38 +3,13 @@ import { mappedRoles } from '../../../src/base/cluster-map.js';
 import { describeFault } from '../../../src/base/fault-text.js';
 import { entryOfEvent, foldEntries, newHistory } from '../../../src/dashboard/history/history.js';
 import { emptyStatus } from '../../../src/dashboard/history/status.js';
-import { FailoverProxyShell, HADOOP_CLIENT } from '../../../src/hdfs-client/failover-proxy-shell.js';
-import { sleep } from '../../../src/host/host.js';
 import { inCase } from '../cases.js';
+import { startWriters } from '../writers.mjs';
 import { drawCase } from './draw.js';
 
-export const WRITE_EVERY_MS = 100;
 const PAST = { kill: 'killed', stop: 'stopped', pause: 'paused', losePower: 'lost power' };
 const REPAIR_EVERY_MS = 5000;
 const LIMIT_MS = 300_000;
-
-/** One client for each NameNode, so that no retry policy lengthens an outage. Returns how to stop them. */
-function startWriters(arena, acks) {
-  const host = arena.client('oracle');
-  const timeouts = { maxFailovers: 0, maxRetries: 0, callTimeoutMs: 2000, connectTimeoutMs: 300 };
-  let isStopped = false;
-  const write = async ({ id, address, ports }) => {
-    const nameNodes = [{ id, host: address, port: ports[0] }];
-    const proxy = new FailoverProxyShell(host, nameNodes, { ...HADOOP_CLIENT, user: 'hdfs', ...timeouts });
-    for (let count = 0; !isStopped; count++) {
-      await proxy.call('mkdirs', { src: `/oracle/${id}-${count}`, masked: { perm: 0o755 }, createParent: true }).then(
-        () => acks.push({ by: id, atMs: arena.clock.wallMs() }),
-        () => {},
-      );
-      await sleep(host.clock, WRITE_EVERY_MS);
-    }
-    proxy.close();
-  };
-  for (const role of mappedRoles(arena.map)) if (role.kind === 'namenode') void write(role);
-  return () => {
-    isStopped = true;
-  };
-}
 
 /** The roles or hosts that a drawn target stands for now. */
 function partiesOf(arena, entries, target) {

@@ -1,6 +1,7 @@
 /** Generates the cases of the oracle for causes: one fault, or several of which some may be irrelevant. */
 import { mappedRoles } from '../../../src/base/cluster-map.js';
-import { diceOf, drawShape } from '../../oracle/cases.js';
+import { drawShape } from '../../oracle/cases.js';
+import { diceOf } from '../../oracle/dice.mjs';
 import { injectRandomFault } from '../../oracle/faults.js';
 import { openCluster } from './cluster.js';
 import { perform } from './mistakes.js';

@@ -4,7 +4,7 @@
  */
 import { afterAll, expect, test } from 'vitest';
 import { isExtended } from '../../extent.js';
-import { seedsOf } from '../../oracle/seeds.js';
+import { productionSeeds, seedsOf } from '../../oracle/seeds.js';
 import { causeTrial } from './cause-trial.js';
 
 /** Seeds that once failed. */
@@ -17,7 +17,11 @@ const REGRESSIONS = [
   600193, 600221, 702277, 702308, 194497, 194549, 533478, 281872, 470321,
 ];
 
-const seeds = new Set([...seedsOf(1, isExtended ? 100 : 3), ...(process.env.ORACLE_SEEDS ? [] : REGRESSIONS)]);
+const seeds = new Set([
+  ...seedsOf(1, isExtended ? 100 : 3),
+  ...productionSeeds(3),
+  ...(process.env.ORACLE_SEEDS ? [] : REGRESSIONS),
+]);
 const counts = {};
 
 test.for([...seeds])('seed %i', async (seed) => {

@@ -1,6 +1,7 @@
 /** Generates a broken cluster from a seed: a learner's set-up, directories that are wiped or copied, or two faults. */
 import { mappedRoles } from '../../../src/base/cluster-map.js';
-import { DEFAULT_SHAPE, diceOf } from '../../oracle/cases.js';
+import { DEFAULT_SHAPE } from '../../oracle/cases.js';
+import { diceOf } from '../../oracle/dice.mjs';
 import { injectRandomFault } from '../../oracle/faults.js';
 import { openCluster } from './cluster.js';
 import { copyDirectories } from './disks.js';

@@ -76,6 +76,12 @@ testVerdicts([
   // sshfence needs the old active's host.
   ['at risk: sshfence needs m1 to be up', [fencing(SSH)], NEEDS_HOST],
   ['at risk: sshfence needs m1 to be up', [fencing(SSH, FAILS)], NEEDS_HOST],
+  ['at risk: sshfence needs m1 to be up', [fencing(SSH, { type: 'split' })], NEEDS_HOST],
+  // Nothing shows that these fail without it.
+  [READY, [fencing(SSH, SCRIPT)]],
+  [READY, [fencing(SCRIPT, SSH)]],
+  [READY, [fencing(SSH, FAILS, SCRIPT)]],
+  [READY, [WATCHED, fencing(SSH, { type: 'split' })]],
   [
     'unknown: sshfence needs port 2222 of m1, which was not probed',
     [fencing({ ...SSH, port: 2222 })],
