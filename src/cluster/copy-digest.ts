@@ -1,4 +1,4 @@
-/** Detects whether the files from which a lab's copy of the configuration was written have changed, and follows them. */
+/** Detects and follows changes of the files from which a lab's copy of the configuration was written. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -42,7 +42,7 @@ export function junitXml(results: readonly ReportedRun[], allSeries: readonly Se
   return suitesXml([
     ...allSeries.flatMap((series) => seriesSuite(series, results)),
     ...results.map((result) => ({
-      name: `${result.drill} (${result.mode}${seedText(result)}${result.round ? `, round ${result.round.number}` : ''})`,
+      name: `${result.drill} (${result.mode}${seedText(result)}${roundText(result)})`,
       classname: `halab.${result.drill}`,
       startedAtMs: result.startedAtMs,
       durationMs: result.durationMs,
@@ -222,6 +222,8 @@ function clientProperties(client: ClientView): readonly (readonly [string, strin
 }
 
 const seconds = (ms: number): string => (Math.max(0, ms) / 1000).toFixed(3);
+
+const roundText = ({ round }: ReportedRun): string => (round === undefined ? '' : `, round ${round.number}`);
 
 const timestamp = (wallMs: number): string => new Date(wallMs).toISOString().slice(0, 19);
 

@@ -86,8 +86,10 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   return page.toString();
 }
 
+const inAscii = (cell: string): string => cell.replace('→', '->');
+
 export const roundsTable = (columns: readonly string[], rows: readonly (readonly string[])[]): string =>
-  table([columns.map((name) => name.toUpperCase()), ...rows.map((row) => row.map((cell) => cell.replace('→', '->')))]);
+  table([columns.map((name) => name.toUpperCase()), ...rows.map((row) => row.map(inAscii))]);
 
 function addSeries(page: TextPage, series: Series, shown: RunResult): void {
   addHeadline(page, series.verdict, undefined, seriesSentence(series));

@@ -1,3 +1,4 @@
+/** The error of a start on a nearly full disk. */
 import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
 import { LabError } from '../../src/base/errors.js';

@@ -141,8 +141,8 @@ const afterShape: Shape<Exclude<When, { when: 'next' | 'at' }>> = turned(
         plus: may(time, 'Additional delay after the condition is met.'),
         limit: may(
           time,
-          'Timeout for the condition, after which the drill aborts. Default: 30s, plus the time by which the failover ' +
-            'timers exceed those of the fast profile.',
+          'Timeout for the condition, after which the drill aborts. Default: 30s, plus the time by which the ' +
+            'failover timers exceed those of the fast profile.',
         ),
       },
       { oneOf: ['event', 'log', 'state', 'step'] },

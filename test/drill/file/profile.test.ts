@@ -1,3 +1,4 @@
+/** Which timers a drill has on the user's files, and the limits that follow them. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
