@@ -466,6 +466,13 @@ export const FAULTS = [
     caughtBy: 'test/tools/docker-route.test.ts',
   },
   {
+    name: 'java: an older Hadoop runs on a default Java that is too new',
+    file: 'src/cluster/runtime/apache/java-choice.ts',
+    find: "if (majorOf(java) > newestJava) return 'is too new';",
+    replace: '',
+    caughtBy: 'test/cluster/apache/java-choice.test.ts',
+  },
+  {
     name: "by hand: check accepts another host's myid",
     file: 'src/cluster/diagnosis/setup/zookeeper.ts',
     find: 'if (found === sid) return undefined;',

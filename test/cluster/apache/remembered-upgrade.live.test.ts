@@ -1,7 +1,7 @@
 /** What `up` does with a lab whose roles have moved to another release. No role is started. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { openLab } from '../../../src/cluster/lab.js';
 import { openOrMakeLab } from '../../../src/cluster/open-or-make.js';
 import { rolesOfPlan } from '../../../src/cluster/plan/plan.js';
@@ -75,10 +75,9 @@ test('a running role, or a release that cannot be fetched, changes nothing', asy
 test('a restart stops nothing if there is no Java to start it again', async () => {
   const { lab } = await labWith('', { hadoop: '3.3.6' });
   const roles = rolesOfPlan(lab.plan).filter(({ id }) => id === 'jn1');
-  let isStopped = false;
-  const stop = async () => void (isStopped = true);
+  const stop = vi.fn();
   await expect(startRoles({ ...lab, env: { ...env, JAVA_HOME: '/none' } }, roles, { stop })).rejects.toThrow('/none');
-  expect(isStopped).toBe(false);
+  expect(stop).not.toHaveBeenCalled();
 });
 
 test('a move reports the Java of the new release', async () => {
