@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { shellWord } from '../../base/shell-word.js';
-import { hasCode, type LabError } from '../../base/errors.js';
+import { assert, hasCode, type LabError } from '../../base/errors.js';
 import { chooseJava, RELEASE_RANGES } from '../../cluster/runtime/apache/java-choice.js';
 import { findJavas, findOnPath, type Javas } from '../../cluster/runtime/apache/java.js';
 import { checkPort } from '../../cluster/plan/addresses.js';
@@ -150,9 +150,11 @@ const javaWarning = ({ message, remedy }: LabError): Finding => ({
 function javaFindings(javas: Javas): readonly Finding[] {
   const list = new Intl.ListFormat('en');
   return [...Map.groupBy(RELEASE_RANGES, ({ newestJava }) => newestJava).values()].map((ranges) => {
+    const [range] = ranges;
+    assert(range !== undefined, 'a group has a member');
     const titles = list.format(ranges.map(({ title }) => title));
     try {
-      const { java } = chooseJava(javas, ranges[0]!, ranges.length === 1 ? titles : `Running ${titles}`);
+      const { java } = chooseJava(javas, range, ranges.length === 1 ? titles : `Running ${titles}`);
       return { check: 'java', status: 'ok', message: `Java ${java.version} (${java.path}) runs ${titles}` };
     } catch (error) {
       if (hasCode(error, 'UNSUPPORTED')) return javaWarning(error);

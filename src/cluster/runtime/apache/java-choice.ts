@@ -1,5 +1,5 @@
 /** Which Java runs a release: the default one if it fits, and otherwise an installed JDK that does. */
-import { LabError } from '../../../base/errors.js';
+import { assert, LabError } from '../../../base/errors.js';
 import { compareVersions } from '../../../config/runtimes.js';
 import type { Product, Release } from '../../plan/releases.js';
 import type { Java, Javas } from './java.js';
@@ -33,8 +33,11 @@ export const RELEASE_RANGES: readonly ReleaseRange[] = [
   { product: 'kerby', from: '0', title: 'the KDC' },
 ];
 
-export const rangeOf = ({ product, version }: Release): ReleaseRange =>
-  RELEASE_RANGES.find((range) => range.product === product && compareVersions(version, range.from) >= 0)!;
+export function rangeOf({ product, version }: Release): ReleaseRange {
+  const range = RELEASE_RANGES.find((each) => each.product === product && compareVersions(version, each.from) >= 0);
+  assert(range !== undefined, `no Java is known for ${product} ${version}`);
+  return range;
+}
 
 export interface JavaChoice {
   readonly java: Java;
@@ -65,9 +68,9 @@ export function chooseJava({ byDefault, installed }: Javas, range: ReleaseRange,
     .filter((each) => misfit(each, range) === undefined)
     .toSorted((a, b) => isTested(b) - isTested(a) || compareVersions(b.version, a.version));
   if (java !== undefined) return { java, reason };
-  const { newestJava, alternative } = range;
-  const versions = `${OLDEST_JAVA} ${newestJava === undefined ? 'or later' : `to ${newestJava}`}`;
-  const instead = alternative !== undefined && 'path' in byDefault && majorOf(byDefault) > newestJava!;
+  const { newestJava = Infinity, alternative } = range;
+  const versions = `${OLDEST_JAVA} ${newestJava === Infinity ? 'or later' : `to ${newestJava}`}`;
+  const instead = alternative !== undefined && 'path' in byDefault && majorOf(byDefault) > newestJava;
   throw new LabError('UNSUPPORTED', `${subject} needs a JDK ${versions}, and none was found: ${reason}`, {
     remedy:
       `Install one, such as Temurin ${OLDEST_JAVA} or the package openjdk-${OLDEST_JAVA}-jdk-headless. ` +
