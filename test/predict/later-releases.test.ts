@@ -79,3 +79,14 @@ test.each(['admin.snapshot.enabled', 'admin.rateLimiterIntervalInMS', 'serialize
     expect(await findingsIn(source, '3.3')).toEqual(['note zoo-key-of-later-release']);
   },
 );
+
+test.each([
+  ['3.4', 'dfs.journalnode.edit-cache-size.bytes', '3000000000', ['warning refused']],
+  ['3.5', 'dfs.journalnode.edit-cache-size.bytes', '3000000000', []],
+  ['3.4', 'dfs.client.failover.namenode.ha-state.probe.timeout', '5s', []],
+  ['3.3', 'dfs.client.failover.namenode.ha-state.probe.timeout', '5s', ['note key-of-later-release']],
+  ['3.4', 'dfs.journalnode.enable.sync.format', 'true', ['note key-of-later-release']],
+])('Hadoop %s with %s=%s', async (release, key, value, expected) => {
+  const source = directoryWith({ hadoop: { 'dfs.ha.tail-edits.in-progress': 'true', [key]: value } });
+  expect(await findingsIn(source, release)).toEqual(expected);
+});

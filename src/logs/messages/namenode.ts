@@ -112,7 +112,11 @@ export const NAMENODE_MESSAGES = {
     alarm: 'fatal',
     meaning: 'The journal has edits that the NameNode has not applied.',
   },
-  'roll-requested': { by, text: ['Triggering log roll on remote NameNode'], during: 'standby' },
+  'roll-requested': {
+    by,
+    text: ['Triggering log roll on remote NameNode', 'Triggering log rolling to the remote NameNode'],
+    during: 'standby',
+  },
   'roll-received': { by, text: ['Roll Edit Log from'], during: 'active' },
   'services-started': {
     by,
