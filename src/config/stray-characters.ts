@@ -33,7 +33,7 @@ export const withoutStrays = (text: string): string =>
 export function firstStrayIn(text: string): StrayCharacter | undefined {
   const character = STRAY.exec(text)?.[0];
   if (character === undefined) return undefined;
-  const code = `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;
+  const code = `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
   const meant = withoutStrays(character);
   const [kind, remedy] =
     meant === ''

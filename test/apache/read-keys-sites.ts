@@ -12,7 +12,7 @@ const fullWidth = (number: number): string =>
 
 export function drawSite(seed: number): string {
   const random = new SeededRandom(seed);
-  const pick = <T>(choices: readonly T[]): T => choices[random.below(choices.length)]!;
+  const pick = <T>(choices: readonly T[]): T => choices[random.below(choices.length)];
   const sometimes = (chance: number): boolean => random.unit() < chance;
   const padded = (text: string, blanks: readonly string[]): string => pick([text + pick(blanks), pick(blanks) + text]);
   const pasted = (text: string, chance: number): string =>

@@ -67,7 +67,7 @@ const READERS: Readonly<Record<string, (conf: Configuration) => unknown>> = {
     const servicePort = serviceRpc?.port ?? 0;
     return { directories: imageDirs, servicePort, isAutomatic: automaticFailover, checkpointPeriodMs, checkpointTxns };
   },
-  datanode: (conf) => nameservicesOf(conf)[0]!.nameNodes.map(({ rpc }) => rpc.port),
+  datanode: (conf) => nameservicesOf(conf)[0].nameNodes.map(({ rpc }) => rpc.port),
   client(conf) {
     const { blockSize, checksum } = dfsClientOptionsFrom(conf, 'hdfs');
     return {

@@ -8,6 +8,8 @@ import { misspelt } from '../../src/config/hadoop/misspelt.js';
 import { loadConfiguration } from '../../src/config/hadoop/read.js';
 import { parseJavaProperties } from '../../src/config/properties.js';
 import { invisibleIn } from '../../src/config/zookeeper/invisible.js';
+import { targetOf } from '../../src/observe/watch/target.js';
+import { confWith } from '../zkfc/settings.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'halab-stray-'));
 afterAll(() => rmSync(dir, { recursive: true }));
@@ -56,7 +58,7 @@ test.each([
 });
 
 const inZooCfg = (line: string): string | undefined =>
-  invisibleIn(parseJavaProperties(Buffer.from(line).toString('latin1'), 'zoo.cfg')[0]!)?.problem;
+  invisibleIn(parseJavaProperties(Buffer.from(line).toString('latin1'), 'zoo.cfg')[0])?.problem;
 
 test.each(CHARACTERS)('%j is named in zoo.cfg', (character, name) => {
   expect(inZooCfg(`${character}tickTime=2000`)).toBe(`${name} hides tickTime from ZooKeeper`);
@@ -71,4 +73,9 @@ test('a full-width equals sign in zoo.cfg is named without the value after it', 
   expect(inZooCfg('ssl.keyStore.password\uff1dsecret')).toBe(
     'a full-width "=" (U+FF1D) hides ssl.keyStore.password from ZooKeeper',
   );
+});
+
+test('the notes of a watched cluster name a stray character in its files', () => {
+  const { notes } = targetOf(confWith({ 'dfs.replication\u00a0': '2' }), {});
+  expect(notes).toContainEqual(expect.stringContaining('given: a no-break space (U+00A0) in its name hides'));
 });

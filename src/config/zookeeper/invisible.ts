@@ -19,7 +19,8 @@ export function readable(text: string): string {
 
 /** The key as an editor shows it. After a stray separator, ZooKeeper's key includes the value, which is cut off. */
 export function visibleKey({ key }: JavaProperty): string {
-  return firstStrayIn(readable(key)) === undefined ? key : javaTrim(withoutStrays(readable(key))).split(/[=: ]/)[0]!;
+  const text = readable(key);
+  return firstStrayIn(text) === undefined ? key : javaTrim(withoutStrays(text)).replace(/[=: ].*/s, '');
 }
 
 /** Whether the line is a comment or empty, apart from invisible characters. It has no effect either way. */

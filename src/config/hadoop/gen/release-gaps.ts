@@ -86,7 +86,8 @@ export const RELEASE_GAPS: Readonly<Record<string, ReleaseGaps>> = {
       org.apache.hadoop.hdfs.web.AuthFilterInitializer org.apache.hadoop.io.compress.PassthroughCodec
       org.apache.hadoop.net.DNSDomainNameResolver
       org.apache.hadoop.security.authentication.server.ProxyUserAuthenticationFilterInitializer`),
-    units: words(`dfs.blockreport.initialDelay dfs.datanode.bp-ready.timeout dfs.datanode.directoryscan.interval
+    units: words(`dfs.blockreport.initialDelay dfs.client.datanode-restart.timeout
+      dfs.client.server-defaults.validity.period.ms dfs.datanode.bp-ready.timeout dfs.datanode.directoryscan.interval
       dfs.heartbeat.interval dfs.namenode.checkpoint.check.period dfs.namenode.checkpoint.period
       dfs.namenode.decommission.interval`),
   },
@@ -146,7 +147,7 @@ export const RELEASE_GAPS: Readonly<Record<string, ReleaseGaps>> = {
       org.apache.hadoop.hdfs.web.AuthFilterInitializer org.apache.hadoop.io.compress.PassthroughCodec
       org.apache.hadoop.net.DNSDomainNameResolver
       org.apache.hadoop.security.authentication.server.ProxyUserAuthenticationFilterInitializer`),
-    units: [],
+    units: ['dfs.client.server-defaults.validity.period.ms'],
   },
   '3.2.4': {
     keys: words(`dfs.balancer.service.interval dfs.balancer.service.retries.on.exception dfs.batched.ls.limit
@@ -189,6 +190,6 @@ export const RELEASE_GAPS: Readonly<Record<string, ReleaseGaps>> = {
       org.apache.hadoop.hdfs.web.AuthFilterInitializer org.apache.hadoop.io.compress.PassthroughCodec
       org.apache.hadoop.net.DNSDomainNameResolver
       org.apache.hadoop.security.authentication.server.ProxyUserAuthenticationFilterInitializer`),
-    units: [],
+    units: ['dfs.client.server-defaults.validity.period.ms'],
   },
 };
