@@ -1,4 +1,4 @@
-/** On generated site files, halab's roles and clients read what Hadoop's own classes read, or refuse what they refuse. */
+/** On generated site files, halab's roles and clients read or refuse each value as Hadoop's own classes do. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -77,7 +77,10 @@ shows them. Suffixes are tried from left to right, and any other suffix has no e
 | whole-seconds | The same, truncated to seconds: \`1500ms\` is one second |
 | boolean | \`true\` or \`false\` in any case. Any other value means the default |
 | set | A comma-separated list, in which repeated items count once |
-| untrimmed | Text that Hadoop takes with the white space around it. halab keeps that in \`dfs.namenode.rpc-address\`, the parent znode and the names of groups, and trims the others |
+| untrimmed | Text that Hadoop takes with the white space around it |
+
+Of the untrimmed keys, halab keeps the white space in \`dfs.namenode.rpc-address\`, the parent znode and the names of
+groups. It trims most others.
 
 To fence another NameNode or call its ZKFC, a ZKFC looks for \`dfs.ha.fencing.methods\` and \`dfs.ha.zkfc.port\` under
 \`.NS.OTHER\`, \`.NS\`, \`.NS.OWN\` and then the plain key. \`hdfs haadmin\` skips the third.

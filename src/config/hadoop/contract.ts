@@ -1,3 +1,4 @@
+/** The interface through which roles, clients and tools read Hadoop's keys. */
 import type { KeyType } from '../release-keys.js';
 
 /**

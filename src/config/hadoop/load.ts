@@ -233,7 +233,7 @@ function defaultOf(name: string, release?: ReleaseDefaults): string | undefined 
   return changed ?? valueIn(HDFS_DEFAULTS, name) ?? valueIn(CORE_DEFAULTS, name) ?? valueIn(CODE_DEFAULTS, name);
 }
 
-/** What Hadoop uses for a value that is neither true nor false, even if the key has a suffix and the plain key is set. */
+/** What Hadoop uses for a value that is neither true nor false, even if a key with a shorter suffix is set. */
 function booleanDefaultOf(name: string, release?: ReleaseDefaults): boolean | undefined {
   return parseBoolean(defaultOf(name, release) ?? defaultOf(withoutIds(name), release) ?? '');
 }

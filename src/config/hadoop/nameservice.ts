@@ -386,7 +386,7 @@ export function serviceAddressKey(conf: Configuration, nameservice: string, name
     .find((key) => conf.get(key));
 }
 
-/** NameNode.initializeGenericKeys makes a URI of the untrimmed address. Throws LabError `BAD_CONFIG` where that fails. */
+/** NameNode.initializeGenericKeys makes a URI of the untrimmed address. Throws LabError `BAD_CONFIG`. */
 export function checkRpcAddress(conf: Configuration, nameservice?: string, nameNodeId?: string): void {
   const key = keySet(conf, 'dfs.namenode.rpc-address', nameservice, nameNodeId);
   if (conf.getText(key) === conf.get(key)) return;
