@@ -7,6 +7,7 @@ import { LabError } from '../base/errors.js';
 import { diskError } from '../host/live/errors.js';
 import { endsProcess, type RoleSignal } from '../host/role-signals.js';
 import { forgetState } from './container-state.js';
+import { followOriginals } from './follow-originals.js';
 import type { Described } from './plan/draft.js';
 import type { Lab, PlannedRole } from './plan/plan.js';
 import { goneWithin, signalAll, stopProcess, type Controlled } from './process/control.js';
@@ -24,6 +25,7 @@ import { moveTaggedVolumes } from './migrations/tagged-volumes.js';
 
 /** Called under the lab's lock before roles start. Rejects LabError if the lab cannot apply a host's own files. */
 export async function prepareHosts(lab: Lab, roles: readonly PlannedRole[], described?: Described): Promise<void> {
+  await followOriginals(lab);
   if (lab.plan.byHand) await (await import('./by-hand-lab.js')).recordStart(lab, roles);
   else await prepareHostFiles(lab, roles, described);
 }

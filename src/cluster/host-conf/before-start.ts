@@ -1,6 +1,5 @@
 /** Brings a host's configuration directories up to date, and checks its own files, before one of its roles starts. */
 import { existsSync } from 'node:fs';
-import { followOriginals } from '../follow-originals.js';
 import type { Described } from '../plan/draft.js';
 import type { Lab, PlannedRole } from '../plan/plan.js';
 import { confPlace, refreshConfiguration } from '../process/environment.js';
@@ -11,7 +10,6 @@ import { ownFilesAt } from './own-files.js';
 
 /** Rejects LabError if a role's host has files for it that are invalid, or that the lab cannot apply. */
 export async function prepareHostFiles(lab: Lab, roles: readonly PlannedRole[], described?: Described): Promise<void> {
-  await followOriginals(lab);
   for (const host of new Set(roles.map((role) => role.host))) {
     const here = roles.filter((role) => role.host === host && role.kind !== 'kdc');
     // Only a shell or a fence script looks at the copies, so most starts need none.
