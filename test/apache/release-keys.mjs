@@ -160,7 +160,8 @@ function changesAsSource(before, after) {
     .join('');
 }
 
-let source = `/** What each release changes in the keys of the one before it. Written by \`npm run gen:release-keys\`. */\n`;
+let source =
+  '/** What each release changes in the keys of the one before it. Written by `npm run gen:release-keys`. */\n';
 for (const [product, versions] of Object.entries(RELEASES)) {
   source += `\nexport const ${product.toUpperCase()}_KEY_CHANGES = {\n`;
   let before = new Map();
