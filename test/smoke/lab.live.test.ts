@@ -114,6 +114,6 @@ test('a lab starts, fails over on request, survives kill-active, shows the new a
   const { outages } = JSON.parse(await halab('show', ['--outages', '--json']));
   expect(outages.filter(({ from, to }) => from !== to)).toMatchObject([
     { from: 'nn1', to: 'nn2', cause: 'graceful failover', durationFrom: 'events' },
-    { from: 'nn2', to: 'nn1', cause: 'nn2 killed', durationFrom: 'events' },
+    { from: 'nn2', to: 'nn1', cause: 'nn2 killed', durationFrom: 'writer' },
   ]);
 });
