@@ -9,6 +9,9 @@ const NOT_OBSERVED: readonly ServiceObservation[] = [];
 /** With thousands of outages, merging the observations for every frame would keep a core busy. */
 let lastMerge: { readonly inputs: readonly unknown[]; readonly outages: readonly ListedOutage[] } | undefined;
 
+const inOrder = (list: ListedOutage[]): readonly ListedOutage[] =>
+  list.sort((a, b) => a.outage.beganMs - b.outage.beganMs);
+
 /** The history has complete events only from the dashboard's start on. A live source reads the earlier ones apart. */
 function endedOutages({ history, earlier }: Scene, observed: readonly ServiceObservation[]): readonly ListedOutage[] {
   const isEarlier = ({ outage }: ListedOutage): boolean =>
@@ -17,11 +20,12 @@ function endedOutages({ history, earlier }: Scene, observed: readonly ServiceObs
     outages.ended.map((outage) => ({ nameservice, outage })),
   );
   const all = [...(earlier?.list?.outages.filter(isEarlier) ?? []), ...own.filter((each) => !isEarlier(each))];
-  return listedWithObserved(all, observed).filter(
+  return listedWithObserved(inOrder(all), observed).filter(
     ({ outage }) => outage.beganMs >= (earlier?.list?.sinceMs ?? -Infinity),
   );
 }
 
+/** Its `outages` are the same array for as long as they do not change. */
 export function outageListOf(scene: Scene): OutageList {
   const { history, nowMs, earlier, observed = NOT_OBSERVED } = scene;
   const services = [...history.services.values()];
@@ -43,9 +47,8 @@ export function outageListOf(scene: Scene): OutageList {
     };
   const damage = [...(earlier?.list?.damage ?? []), ...(scene.damage ?? [])];
   return {
-    outages: [...lastMerge.outages, ...listedWithObserved(open, ofOpen)].sort(
-      (a, b) => a.outage.beganMs - b.outage.beganMs,
-    ),
+    outages:
+      open.length === 0 ? lastMerge.outages : inOrder([...lastMerge.outages, ...listedWithObserved(open, ofOpen)]),
     nowMs,
     isPolled: isPolled(scene),
     sinceMs: earlier?.list?.sinceMs,

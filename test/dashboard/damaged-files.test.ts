@@ -138,7 +138,7 @@ test.each(casesOf(['logs/zkfc1.log'], { ...OF_ANY_FILE, missing: rmSync }))(
 
 const LINE = JSON.stringify({ wallMs: 7000, role: 'nn2', type: 'RoleStarted', config: { a: { b: '{"c' } } });
 
-test('a line that was cut is no damage, whether it is the last one or the next process has appended to it', async () => {
+test('a line that was cut is no damage, also if the next process has appended to it', async () => {
   const { lab, fileOf, write, listed } = failedOver();
   const intact = readFileSync(fileOf('nn2'), 'utf8');
   for (let length = 1; length <= LINE.length; length++) {

@@ -1,4 +1,4 @@
-/** The outages that a lab's runs and dashboards have observed, one on each line. The file is rotated like the events. */
+/** The outages that a lab's runs and dashboards have observed, one on each line. It is rotated like the events. */
 import { appendFileSync } from 'node:fs';
 import type { OnDamage } from '../../base/file-damage.js';
 import type { ObservedOutage } from '../../base/observed-outage.js';

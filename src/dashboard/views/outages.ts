@@ -30,6 +30,8 @@ const LENGTH_WIDTH = 13;
 /** Formatting thousands of rows for every frame would keep a core busy. */
 const drawn = new WeakMap<Outage, { readonly layout: string; readonly id: string; readonly line: Line }>();
 
+const tables = new WeakMap<OutageList['outages'], { readonly layout: string; readonly rows: readonly ViewRow[] }>();
+
 export function outagesView(scene: Scene, width: number): readonly ViewRow[] {
   const { earlier } = scene;
   if (earlier !== undefined && (earlier.list ?? earlier.error) === undefined)
@@ -39,8 +41,17 @@ export function outagesView(scene: Scene, width: number): readonly ViewRow[] {
   const notes = [...unread, ...listNotes(list)].flatMap((text) => note(width, text));
   const [first] = list.outages;
   if (first === undefined) return [...(unread.length > 0 ? [] : note(width, noOutageText(list), 'plain')), ...notes];
-  const { services } = scene.history;
   const isToday = startText(startOf(first.outage)).startsWith(startText(list.nowMs).slice(0, 10));
+  const layout = [width, isToday].join();
+  let table = tables.get(list.outages);
+  if (table?.layout !== layout) table = { layout, rows: tableRows(scene, list, isToday, width) };
+  tables.set(list.outages, table);
+  return table.rows.toSpliced(1, 0, ...notes);
+}
+
+/** The heading, the titles, and a row for each outage. */
+function tableRows(scene: Scene, list: OutageList, isToday: boolean, width: number): readonly ViewRow[] {
+  const { services } = scene.history;
   const timeOf = (outage: Outage): string => startText(startOf(outage)).slice(isToday ? 11 : 5);
   const changeOf = ({ nameservice, outage }: ListedOutage): string =>
     `${services.size > 1 ? `${nameservice}: ` : ''}${transitionText(outage)}`;
@@ -79,7 +90,6 @@ export function outagesView(scene: Scene, width: number): readonly ViewRow[] {
       countText(rows.length, 'outage'),
       span(`${durationText(totalMs, totalMs < 10_000 && !list.isPolled ? undefined : 0)} without writes`),
     ),
-    ...notes,
     { line: columns('START', 'DURATION', 'TRANSITION', 'CAUSES', 'dim') },
     ...rows,
   ];
