@@ -116,7 +116,7 @@ describe('who may import whom', () => {
   });
 
   test('the CLI, the dashboard and drills reach processes and faults only through an Arena', () => {
-    const readers = /\/(runtime\/events|process\/(logs|log-lines|pid-file|strays|environment))\.ts$/;
+    const readers = /\/(runtime\/(retained-)?events|process\/(logs|log-lines|pid-file|strays|environment))\.ts$/;
     const control = /^src\/cluster\/(faults\/|process\/|runtime\/(?!apache)|(launch|power|start)\.ts)/;
     // A private lab's guard stops the whole lab when its owner dies.
     const bad = srcImports
