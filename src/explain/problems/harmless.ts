@@ -28,7 +28,11 @@ const HARMLESS = new RegExp(
   ].join('|'),
 );
 
+/** A graceful failover asks every other ZKFC to step back, and an observer refuses each request of its own. */
+const OBSERVER_STAYS = /transition .{0,400}to standby[^]{0,400}denied since the namenode is in Observer state/;
+
 /** An error that merely has a harmless cause, such as an interrupted write of the edit log, is not harmless. */
 export function isHarmless({ record: { level, message } }: Entry): boolean {
+  if (OBSERVER_STAYS.test(message)) return true;
   return HARMLESS.test(level === 'WARN' ? message.slice(0, 1000) : (message.split('\n', 1)[0] ?? ''));
 }

@@ -20,6 +20,8 @@ export const FAILURES = {
   },
   'active-frozen': {
     inject: ({ arena, active }) => arena.pause([active]),
+    // A JVM reports a pause only when it ends.
+    afterwards: ({ arena, active }) => arena.resume([active]).catch(() => {}),
     step: { pause: 'active' },
     cause: ({ from }) => `${from} paused`,
     triggers: ['jvm-pause'],

@@ -97,10 +97,10 @@ export function judgeOutages(outages, outcomes) {
 }
 
 /** The logs must be named after the ids of their roles. */
-export function judgeIncidents({ incidents, daemons }, outcomes) {
+export function judgeIncidents({ incidents, problems, daemons }, outcomes) {
   const idOf = (id) => id && (daemons.find((it) => it.id === id)?.files[0]?.replace(/.*\/|\.log$/g, '') ?? 'a phantom');
   const timeOf = ({ startMs, startUncertaintyMs, endMs }) => endMs ?? startMs + (startUncertaintyMs ?? 0) + START_MS;
-  return byFailure(outcomes, incidents, timeOf).flatMap(([{ failure, from, to }, found]) => {
+  const wrong = byFailure(outcomes, incidents, timeOf).flatMap(([{ failure, from, to }, found]) => {
     const { triggers } = FAILURES[failure];
     const [first] = found;
     const isRight = triggers
@@ -109,4 +109,6 @@ export function judgeIncidents({ incidents, daemons }, outcomes) {
     const texts = found.map((it) => `${it.trigger} of ${idOf(it.from)} to ${idOf(it.to)}`);
     return isRight ? [] : `explain has [${texts.join('; ')}] for ${failure} of ${from} to ${to}`;
   });
+  const unexplained = problems.filter(({ cause }) => cause === null);
+  return [...wrong, ...unexplained.map(({ evidence }) => `explain has no rule for: ${evidence[0].text}`)];
 }

@@ -80,7 +80,9 @@ export async function performFailures(arena, failures, { user, limitMs = 300_000
       await stageOf(arena);
       await sleep(arena.clock, CALM_MS);
       await onSettled?.();
-      outcomes.push(await measure(await stageOf(arena), failure, acks, limitMs));
+      const stage = await stageOf(arena);
+      outcomes.push(await measure(stage, failure, acks, limitMs));
+      await FAILURES[failure].afterwards?.(stage).then(() => sleep(arena.clock, CALM_MS));
     }
     return outcomes;
   } finally {
