@@ -118,7 +118,7 @@ test('the written topology means the same to a YAML 1.1 reader', () => {
 test.each(['z1:2181,z2:2181,z3:2181', 'z1:2200'])('ZooKeeper settings apply without a zoo.cfg (%s)', async (quorum) => {
   const dir = directoryWith({ hadoop: { 'ha.zookeeper.quorum': quorum } });
   rmSync(join(dir, 'zoo.cfg'));
-  const { zoo, hosts } = await summary(drillFiles(dir, 'config: {zoo: {maxSessionTimeout: 4000}}'));
+  const { zoo, hosts } = await summary(drillFiles(dir, 'profile: fast\nconfig: {zoo: {maxSessionTimeout: 4000}}'));
   expect(zoo[0]).toMatchObject({ tickTime: '500', maxSessionTimeout: '4000' });
   expect(hosts).toEqual((await summary(dir)).hosts);
 });
