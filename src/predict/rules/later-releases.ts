@@ -1,9 +1,8 @@
 /** Rules about what Hadoop 3.4 and 3.5 and ZooKeeper 3.9 added or changed. */
-import { isBefore } from '../../cluster/runtime/apache/release.js';
-import { lineOf } from '../../cluster/plan/releases.js';
 import { startsAsObserver, STARTS_AS_OBSERVER, zkfcTlsKey } from '../../config/hadoop/later-settings.js';
 import { sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
 import { parseBoolean, parseNumber } from '../../config/hadoop/values.js';
+import { minorOf } from '../../config/release-keys.js';
 import { findFileKey } from '../../config/zookeeper/keys.js';
 import type { HaTarget } from '../../zkfc/config.js';
 import type { Rule, Where } from '../finding.js';
@@ -48,7 +47,7 @@ function plainOnly({ servers, zoo }: Subject, { host, port }: HostPort): ZooSubj
 
 /** The variables that a fence command spells as another release does, each with this release's spelling. */
 function unsetVariables({ release }: Subject, target: HaTarget): readonly (readonly [string, string])[] {
-  const keepsHyphens = isBefore(release.version, '3.5');
+  const keepsHyphens = minorOf(release.version) < minorOf('3.5');
   const words = new Set(target.fencingMethods?.match(/[\w-]+_[\w-]+/g));
   if (words.size === 0) return [];
   return Object.keys(target.environment()).flatMap((old) => {
@@ -160,7 +159,7 @@ export const laterZooKeys = (version: string): Rule => ({
     zoo.flatMap(({ file }) =>
       [...file.properties.keys()].flatMap((key) => {
         const since = findFileKey(key)?.since;
-        if (since === undefined || !isBefore(lineOf(version), lineOf(since))) return [];
+        if (since === undefined || minorOf(version) >= minorOf(since)) return [];
         const title = `${key} is a key of ZooKeeper ${since}, but ${version} is assumed`;
         return { title, where: [zooWhere(file, key)], values: { version: since } };
       }),
