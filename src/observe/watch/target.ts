@@ -151,13 +151,12 @@ export function targetOf(files: LoadedConfiguration, env: NodeJS.ProcessEnv, wan
   const others = nameserviceIds(conf).filter((id) => id !== nameservice);
   const trust = usesHttps ? readTrust(conf, env) : {};
   const resolved = resolvedNameNodes(conf, [nameservice]);
+  const whyNoZooKeeper = tlsKey ? `${tlsKey} is set, and halab has no client certificate` : `${QUORUM} is not set`;
   const notes = [
     others.length > 0 && `Other nameservices are not watched (${others.join(', ')}). Select one with --ns.`,
     nodes.length === 0 && `JournalNodes are not watched: ${SHARED_EDITS} names none.`,
     areNames && UNRESOLVED_JOURNAL,
-    automaticFailover &&
-      servers.length === 0 &&
-      `ZooKeeper is not watched: ${tlsKey ? `${tlsKey} is set, and halab has no client certificate` : `${QUORUM} is not set`}.`,
+    automaticFailover && servers.length === 0 && `ZooKeeper is not watched: ${whyNoZooKeeper}.`,
     ...[...strayWarnings(files), ...own.warnings].map((warning) => `${warning}.`),
     nameNodes.length === 1 && resolved !== undefined && `${resolved.problem}. ${resolved.remedy}`,
     adminProblem !== undefined && adminProblem,

@@ -48,8 +48,8 @@ test.each([
 });
 
 test('a key whose name says that it is a path, an address, a class or a command does not pass with a number', () => {
-  const last =
-    /[.-](dirs?|paths?|files?|location|address|host(name)?|port|ur[il]s?|class(es|name)?|impl|script|command|methods)$/i;
+  const words = 'dirs? paths? files? location address host(name)? port ur[il]s? class(es|name)? impl script command';
+  const last = new RegExp(`[.-](${words.replaceAll(' ', '|')}|methods)$`, 'i');
   const named = KEYS.filter((key) => last.test(key));
   expect(named.length).toBeGreaterThan(150);
   // These are three switches and two limits.

@@ -49,7 +49,8 @@ const CLASSES = [
     [
       '1 ERROR tools.DFSZKFailoverController: DFSZKFailOverController exiting due to earlier exception',
       io(
-        'javax.naming.ConfigurationException: The keystore password parameter is empty for the ZooKeeper client connection.',
+        'javax.naming.ConfigurationException: ' +
+          'The keystore password parameter is empty for the ZooKeeper client connection.',
       ),
     ],
     '1 INFO security.SecurityUtil: Configuring the ZooKeeper client to use SSL/TLS encryption',
