@@ -176,10 +176,10 @@ describe('a script of several steps', () => {
     "is advised to hand over only if that would have avoided a stopped ZKFC's session: %s",
     async (line, isAdvised) => {
       const { run, text } = await reportOf(line);
-      const { stoppedZkfc } = run.failovers[0];
-      expect(stoppedZkfc).toEqual(
-        isAdvised ? { id: 'zkfc1', waitedMs: expect.closeTo(run.client.longestOutageMs, -3) } : undefined,
-      );
+      const { stoppedZkfc, times } = run.failovers[0];
+      // The fence follows the wait for the session, and includes one retry of the refused connection.
+      const waitedMs = expect.closeTo(run.client.longestOutageMs - times.phases.fence, -3);
+      expect(stoppedZkfc).toEqual(isAdvised ? { id: 'zkfc1', waitedMs } : undefined);
       for (const report of [text, markdown(run), htmlReport(run, [])])
         expect(report.includes('Handing over first avoids it')).toBe(isAdvised);
     },
