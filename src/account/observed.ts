@@ -50,7 +50,7 @@ const hasMiddleOf = (period: Period, { fromMs, toMs }: Period): boolean =>
  * run's is final: it has been reported, and its writes have been read back.
  */
 export function withObserved(outages: readonly Outage[], observations: readonly Observation[]): readonly Outage[] {
-  const all = [...outages];
+  const [all, unobserved] = [[...outages], new Set(outages)];
   const isFinal = ({ observer }: Observation): number => Number(observer !== 'dashboard');
   for (const observation of observations.toSorted((a, b) => isFinal(a) - isFinal(b))) {
     const period = { fromMs: observation.startMs, toMs: observation.startMs + observation.durationMs };
@@ -58,8 +58,11 @@ export function withObserved(outages: readonly Outage[], observations: readonly 
     const end = partitionPoint(all, (outage) => startOf(outage) <= period.toMs);
     // Two observers date an outage differently, and one outage can begin at the moment at which another one ends.
     const same = all.slice(near, end).filter((outage) => {
-      const own = periodOf(outage);
-      return !(observation.isOver && own.toMs === Infinity) && (hasMiddleOf(period, own) || hasMiddleOf(own, period));
+      // The view's own writer may have waited much longer than the observer's, so the events' period counts too.
+      const ofEvents = { fromMs: outage.beganMs, toMs: outage.endedMs ?? Infinity };
+      if (observation.isOver && ofEvents.toMs === Infinity) return false;
+      const periods = unobserved.has(outage) ? [periodOf(outage), ofEvents] : [periodOf(outage)];
+      return periods.some((own) => hasMiddleOf(period, own) || hasMiddleOf(own, period));
     });
     const outage = joined(same) ?? unlisted(observation, period);
     const at =

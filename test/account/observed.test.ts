@@ -19,6 +19,12 @@ test.each([
   ['a measurement', [outage(300, 900)], [seen(100, 950, 'kill')], ['100+850 kill']],
   ['a measurement without a cause', [outage(300, 900)], [seen(100, 950)], ['100+850 symptom']],
   ['a measurement within an estimate', [outage(100, 900)], [seen(110, 200, 'cut')], ['110+90 cut']],
+  [
+    "a view's own, longer measurement",
+    [{ ...outage(65, 85), measured: { fromMs: 65, toMs: 320 } }],
+    [seen(0, 79, 'a')],
+    ['0+79 a'],
+  ],
   ['an estimate', [outage(300, 900)], [seen(100, 900, 'kill', ESTIMATE)], ['100~800 kill']],
   ['two outages in one wait', [outage(100, 200), outage(400, 500)], [seen(90, 600, 'a')], ['90+510 a']],
   ['two waits in one outage', [outage(0, 900)], [seen(0, 400, 'a'), seen(500, 900, 'b')], ['0+400 a', '500+400 b']],
