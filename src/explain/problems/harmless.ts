@@ -29,7 +29,7 @@ const HARMLESS = new RegExp(
 );
 
 /** A graceful failover asks every other ZKFC to step back, and an observer refuses each request of its own. */
-const OBSERVER_STAYS = /transition .{0,400}to standby[^]{0,400}denied since the namenode is in Observer state/;
+const OBSERVER_STAYS = /transition .{0,400}to standby.{0,400}denied since the namenode is in Observer state/s;
 
 /** An error that merely has a harmless cause, such as an interrupted write of the edit log, is not harmless. */
 export function isHarmless({ record: { level, message } }: Entry): boolean {
