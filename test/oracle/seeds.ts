@@ -9,7 +9,7 @@ export function seedsOf(from, to) {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
 
-/** The first `count` seeds that draw production clusters. `npm run test:seeds` draws more for each file that calls it. */
+/** The first seeds of production clusters. `npm run test:seeds` draws more for each file that calls this. */
 export const productionSeeds = (count) =>
   process.env.ORACLE_SEEDS ? [] : seedsOf(FIRST_PRODUCTION_SEED + 1, FIRST_PRODUCTION_SEED + count);
 

@@ -28,7 +28,7 @@ export default {
     'test/compat/record-*.mjs',
     'test/explain/truth/measure.mjs',
     'test/mutation/setup.mjs',
-    'test/oracle/operations/run-live.mjs',
+    'test/oracle/*/run-live.mjs',
   ],
   project: ['src/**/*.ts!', '!src/**/gen/**!', '{.ci,lab,test}/**/*.{ts,mjs}'],
   includeEntryExports: true,

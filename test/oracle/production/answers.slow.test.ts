@@ -1,4 +1,4 @@
-/** On drawn production clusters, `predict`, a drill, `check`, the outages and `explain` agree with independent writers. */
+/** On drawn clusters, `predict`, a drill, `check`, the outages and `explain` agree with independent writers. */
 import { expect, test } from 'vitest';
 import { isExtended } from '../../extent.js';
 import { seedsOf } from '../seeds.js';

@@ -27,10 +27,9 @@ const rangeText = ({ outcome: { total }, error }) =>
 
 export function judgePrediction({ predicted, findings }, outcomes) {
   const times = outcomes.flatMap((outcome, index) => {
-    const isWrong =
-      FAILURES[outcome.failure].waitsFor !== 'nothing' && outsideRange(measuredMs(outcome), predicted[index]);
-    const text = `predict has ${rangeText(predicted[index])} for ${outcome.failure}, which took ${measuredMs(outcome)} ms`;
-    return isWrong || predicted[index].error !== undefined ? text : [];
+    const [{ failure }, ms, row] = [outcome, measuredMs(outcome), predicted[index]];
+    const isWrong = row.error !== undefined || (FAILURES[failure].waitsFor !== 'nothing' && outsideRange(ms, row));
+    return isWrong ? `predict has ${rangeText(row)} for ${failure}, which took ${ms} ms` : [];
   });
   // Only a fence that needs the lost host is wrong with these clusters, and it has a finding of its own.
   const errors = findings.filter(({ severity, condition }) => severity === 'error' && !/^fencing/.test(condition.id));

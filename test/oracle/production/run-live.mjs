@@ -1,4 +1,4 @@
-// Starts a lab of one seed's production cluster, injects its failures, and prints the result. The caller removes the lab.
+// Starts a lab of one seed's cluster, injects its failures, and prints the result. The caller removes the lab.
 //   node test/oracle/production/run-live.mjs SEED [OPTIONS OF halab up] --dir LAB
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';

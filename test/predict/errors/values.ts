@@ -51,6 +51,8 @@ const CLASS_ROWS: readonly Row[] = [
 
 const SECONDS = {
   'dfs.blockreport.initialDelay': '1',
+  'dfs.client.datanode-restart.timeout': '30',
+  'dfs.client.server-defaults.validity.period.ms': '3600',
   'dfs.datanode.bp-ready.timeout': '20',
   'dfs.datanode.directoryscan.interval': '21600',
   'dfs.heartbeat.interval': '3',
