@@ -27,6 +27,8 @@ interface Open extends Omit<Outage, 'shares'>, Charges {
   readonly isWrite: boolean;
   /** No fault stopped the writes directly, so its cause is that of the failover. */
   readonly isOfFailover: boolean;
+  /** The writer's longest wait that has ended during it. A write can be reported before the event that allowed it. */
+  readonly gap?: Outage['measured'];
   /** Set while its charges are put off: the last step, and the outage before that. */
   readonly deferred?: { readonly open: Open; readonly origins: Origins; readonly step: Step } | undefined;
 }
@@ -103,7 +105,17 @@ function withEnd(outages: Outages, open: Open, to: string | undefined): Outages 
   const { beganMs, chargedMs: endedMs, from, cause, shares, takeovers, isSlow } = open;
   if (isSlow && endedMs - beganMs < LONG_MS) return { ...outages, open: undefined, closed: open };
   const outage = { beganMs, endedMs, from, to, cause, shares, takeovers };
-  return { ...appended(outages, outage), open: undefined, closed: open };
+  const next = { ...appended(outages, outage), open: undefined, closed: { ...open, gap: undefined } };
+  const { gap } = open;
+  const isEnd = gap !== undefined && to !== undefined && endedMs - gap.toMs <= MOMENT_MS;
+  return isEnd ? withMeasured(next, outage, gap.fromMs, gap.toMs) : next;
+}
+
+/** `last` is the last outage that has ended. */
+function withMeasured(outages: Outages, last: Outage, fromMs: number, toMs: number): Outages {
+  const { ended } = outages;
+  const measured = { fromMs: Math.max(Math.min(fromMs, last.beganMs), ended.at(-2)?.endedMs ?? -Infinity), toMs };
+  return { ...outages, ended: ended.with(-1, { ...last, measured }) };
 }
 
 function causeFrom(faults: readonly Disturbance[], atMs: number, symptom = 'unknown'): Cause {
@@ -186,12 +198,13 @@ export function withWriterGap(outages: Outages, account: Account, fromMs: number
   // The call that was slow has not kept the writer waiting.
   if (open?.isSlow && toMs - open.beganMs < LONG_MS)
     return { ...outages, open: { ...open, beganMs: toMs, ...newCharges(toMs), deferred: undefined } };
-  if (open !== undefined) return outages;
-  const last = ended.at(-1);
-  if (last?.endedMs !== undefined && last.measured === undefined && fromMs <= last.endedMs && last.endedMs <= toMs) {
-    const measured = { fromMs: Math.max(Math.min(fromMs, last.beganMs), ended.at(-2)?.endedMs ?? -Infinity), toMs };
-    return { ...outages, ended: ended.with(-1, { ...last, measured }) };
+  if (open !== undefined) {
+    const isLongest = open.gap === undefined || toMs - fromMs > open.gap.toMs - open.gap.fromMs;
+    return isLongest ? { ...outages, open: { ...open, gap: { fromMs, toMs } } } : outages;
   }
+  const last = ended.at(-1);
+  if (last?.endedMs !== undefined && last.measured === undefined && fromMs <= last.endedMs && last.endedMs <= toMs)
+    return withMeasured(outages, last, fromMs, toMs);
   const active = memberOf(account, account.active);
   if (toMs - fromMs < LONG_MS || active === undefined) return outages;
   // The write can return only after the fault that held it up has ended.

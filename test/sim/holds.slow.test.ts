@@ -23,8 +23,8 @@ const RUNS_OF_RELEASE = {
   reconfig: '70c8659d533f',
   readonly: '00239ca6a4ad',
   qjm: '1193d8d7a345',
-  ha: '4ac93b4395c8',
-  data: 'fa6e33dd7f07',
+  ha: '42fbf5b61aa4',
+  data: '399d52924f8d',
   recipes: '5b4143f0d4d2',
 };
 const scenarios: ScenarioName[] = [];
