@@ -5,7 +5,10 @@ import { KNOWN_PROBLEMS } from '../../../src/logs/problems/table.js';
 import { CALLS_JOURNAL_NODE } from '../../../src/logs/problems/known-problem.js';
 import { isExtended } from '../../extent.js';
 
-const SAMPLES = { peer: 'oak.test:9000', path: '/srv/data', _: '', argument: 'x', word: 'abc', name: 'abc' };
+const SAMPLES = {
+  ...{ peer: 'oak.test:9000', path: '/srv/data', session: '0x17' },
+  ...{ _: '', argument: 'x', word: 'abc', name: 'abc' },
+};
 const filled = (text) =>
   text.replace(/\.Wstx$/, '.WstxParsingException').replace(/\{(\w+)\}/g, (_, name) => SAMPLES[name] ?? '17');
 

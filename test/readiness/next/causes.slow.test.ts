@@ -106,7 +106,7 @@ test.for([
   const edit = (conf) =>
     new Proxy(conf, {
       get(_, name) {
-        if (name === 'get') return (key) => (key in changes ? changes[key] : conf.get(key));
+        if (name === 'get' || name === 'getText') return (key) => (key in changes ? changes[key] : conf[name](key));
         if (name === 'saying') return (words) => edit(conf.saying(words));
         return conf[name]?.bind?.(conf) ?? conf[name];
       },

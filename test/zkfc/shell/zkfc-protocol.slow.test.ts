@@ -56,14 +56,14 @@ describe('gracefulFailover', () => {
     expect(lab.log.flatMap(messagesIn)).toContain('handover-done');
   });
 
-  test('gives up after the time of the cede and the activation timeout', async () => {
+  test('gives up after the time of the cede and a minute, whatever the activation timeout is', async () => {
     const lab = await LoneZkfc.standby({
       'ha.failover-controller.graceful-fence.rpc-timeout.ms': '500',
       'ha.failover-controller.new-active.rpc-timeout.ms': '2000',
     });
     const startMs = lab.world.nowMs;
     await expect(lab.call('gracefulFailover')).rejects.toMatchObject(remote(SERVICE_FAILED, 'not get an opportunity'));
-    expect(lab.world.nowMs - startMs).toBeCloseTo(3000, -2);
+    expect(lab.world.nowMs - startMs).toBeCloseTo(61_000, -2);
   });
 
   test('fails as soon as the local NameNode becomes unhealthy', async () => {
