@@ -143,7 +143,8 @@ describe('no process is left', () => {
     const drill = drillWith(box, `topology: fast\nsteps: [{pause: jn3}, {run: {command: ${task}}}]`);
     const child = start('drill', 'run', drill);
     await expect.poll(() => existsSync(mark)).toBe(true);
-    expect(pids()).toHaveLength(14);
+    // A process has no readable environment during its exec.
+    await expect.poll(pids).toHaveLength(14);
     child.kill(signal);
     await expect.poll(() => [pids(), readdirSync(env.TMPDIR)]).toEqual([[], []]);
   });

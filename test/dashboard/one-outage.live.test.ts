@@ -43,7 +43,8 @@ test("the list and a reopened dashboard have a closed dashboard's outage, and th
   await running.start(active.id);
   const { rounds } = await running.killActive({ with: `kill -9 ${(await activeNow()).pid}` });
   const [{ outages, outageMs, from }] = rounds;
-  expect(outages[0].cause).toBe(`${from} killed`);
+  // A busy machine can also stall the writer, without a failover.
+  expect(outages.filter(({ to }) => to !== from).map(({ cause }) => cause)).toEqual([`${from} killed`]);
   expect(outages.map(({ durationMs }) => durationMs)).toContain(outageMs);
   const expected = expect.arrayContaining(briefly([measured, ...outages]));
   expect(briefly(outageRecords(await readLabOutages(lab, [])))).toEqual(expected);

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { durationText } from '../../src/base/duration.js';
 import { EventFiles } from '../../src/cluster/runtime/events.js';
 import { BINDINGS } from '../../src/dashboard/keys.js';
 import { isSettled, rolesOf } from '../../src/observe/cluster-state.js';
@@ -207,12 +208,15 @@ test('under npm, the dashboard survives Ctrl-Z, and signals and resizing in a la
   expect(await modes()).toBe('001\n');
   expect((await lab.halab('heal', '--wait', '0')).code).toBe(0);
   const { active } = await lab.status();
-  expect((await lab.halab('kill-active')).code).toBe(0);
+  const round = await lab.halab('kill-active', '--json');
+  expect(round.code).toBe(0);
+  const { durationMs } = JSON.parse(round.out).rounds[0].outages.find(({ to }) => to !== active);
   await resize(100, 30);
   await type('fg');
   await perform([frame(100, 30), /[1-9]\d* writes\/s +0 lost[\s\S]*cause: nn\d killed[\s\S]*writes .*\?/]);
   expect(await tmux.screen()).toContain(`Failover ${active} →`);
-  expect(await tmux.screen()).not.toContain('writer wait');
+  // The dashboard's own writer was stopped with it, so the figure is that of kill-active.
+  expect(await tmux.screen()).toContain(`writer waited ${durationText(durationMs)}`);
   // The fault ended before the failover, and so is not among the latest events.
   expect(await tmux.screen()).not.toContain('ended:');
   expect(await modes()).toBe('110\n');
