@@ -466,6 +466,13 @@ export const FAULTS = [
     caughtBy: 'test/tools/docker-route.test.ts',
   },
   {
+    name: 'simulator: the observers of a topology start as standbys',
+    file: 'src/arena/sim-lab.ts',
+    find: 'this.#plannedObservers.includes(it.id)',
+    replace: 'false',
+    caughtBy: 'test/oracle/production/answers.slow.test.ts',
+  },
+  {
     name: 'java: an older Hadoop runs on a default Java that is too new',
     file: 'src/cluster/runtime/apache/java-choice.ts',
     find: "if (majorOf(java) > newestJava) return 'is too new';",

@@ -18,7 +18,7 @@ const HARMLESS = new RegExp(
     "Can't write, no segment open|Latest log \\S+ has no transactions|Unable to find proposals from txnlog",
     'Interrupting SendWorker|Send worker leaving thread|Interrupted while waiting for message on queue',
     'Connection broken for id|Exception when using channel|[Ee]nd of stream exception|[Cc]lose of session 0x0\\b',
-    'Unable to read additional data from client',
+    'Unable to read additional data from client|via RPC; falling back to streaming',
     // Errors that are returned to one client, and the life of its files.
     'is not supported in state (?:standby|observer)|ObserverRetryOnActiveException|^PriviledgedActionException',
     'ClientProtocol[^]*(?:FileNotFound|AccessControl|AlreadyExists|NotEmptyDirectory|Quota\\w+)Exception',

@@ -241,6 +241,15 @@ export const TRIGGERS: readonly Rule<Diagnosis>[] = [
     summary: '{from} did not answer its health check within {length}, although its JVM was running.',
   },
   {
+    name: 'cannot-tell',
+    when: [healthTimedOut, silentDuringCheck, inTakeover('fence-killed')],
+    unless: [threadDumpTimedOut],
+    candidates: ['namenode-stalled', 'jvm-pause'],
+    missing: ['gc'],
+    summary:
+      '{from} did not answer its health check within {length}. Fencing killed it before it could report a pause.',
+  },
+  {
     name: 'namenode-stalled',
     when: [healthTimedOut, hasOldNameNodeLog],
     unless: [threadDumpTimedOut],

@@ -9,7 +9,10 @@ import { VENDORS } from './vendors.mjs';
 
 const seeds = seedsOf(FIRST_PRODUCTION_SEED + 1, FIRST_PRODUCTION_SEED + (isExtended ? 60 : 12));
 
-test.for(seeds)('every answer is right: seed %i', async (seed) => {
+/** A fence kills a frozen NameNode without a thread dump, and an observer falls back to reading segments. */
+const REGRESSIONS = process.env.ORACLE_SEEDS ? [] : [2_000_112, 2_000_162];
+
+test.for([...seeds, ...REGRESSIONS])('every answer is right: seed %i', async (seed) => {
   expect(await trial(seed), `${drawFailures(seed)[1]} on ${describeCluster(drawProduction(seed))}`).toEqual([]);
 });
 

@@ -99,11 +99,17 @@ export function judgeOutages(outages, outcomes) {
 export function judgeIncidents({ incidents, problems, daemons }, outcomes) {
   const idOf = (id) => id && (daemons.find((it) => it.id === id)?.files[0]?.replace(/.*\/|\.log$/g, '') ?? 'a phantom');
   const timeOf = ({ startMs, startUncertaintyMs, endMs }) => endMs ?? startMs + (startUncertaintyMs ?? 0) + START_MS;
-  const wrong = byFailure(outcomes, incidents, timeOf).flatMap(([{ failure, from, to }, found]) => {
+  const wrong = byFailure(outcomes, incidents, timeOf).flatMap(([{ failure, from, to, states }, found]) => {
     const { triggers } = FAILURES[failure];
     const [first] = found;
+    // A frozen NameNode that a fence kills never reports its pause.
+    const isUndecided = failure === 'active-frozen' && states?.old === 'dead' && first?.trigger === 'cannot-tell';
+    const named = isUndecided ? first.claims[0].candidates : [first?.trigger];
     const isRight = triggers
-      ? found.length === 1 && triggers.includes(first.trigger) && idOf(first.from) === from && idOf(first.to) === to
+      ? found.length === 1 &&
+        named.some((it) => triggers.includes(it)) &&
+        idOf(first.from) === from &&
+        idOf(first.to) === to
       : found.length === 0;
     const texts = found.map((it) => `${it.trigger} of ${idOf(it.from)} to ${idOf(it.to)}`);
     return isRight ? [] : `explain has [${texts.join('; ')}] for ${failure} of ${from} to ${to}`;
