@@ -6,6 +6,7 @@
 import { durationText } from '../../base/duration.js';
 import type { Arena } from '../../arena/arena.js';
 import { mappedRoles } from '../../base/cluster-map.js';
+import { apacheNameNodesOf } from '../../cluster/plan/runtime-traits.js';
 import { untilAborted } from '../../base/abort.js';
 import { LabError, messageOf } from '../../base/errors.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
@@ -390,9 +391,9 @@ class DrillRun {
 
   #judgeWriters(clients: Clients | undefined): void {
     // In Apache's log, another thread writes the record of a finished promotion, so a write can precede it.
-    const logged = mappedRoles(this.#arena.map).flatMap(({ id, runtime }) => (runtime === undefined ? [] : id));
+    const logged = apacheNameNodesOf(mappedRoles(this.#arena.map));
     const begun = this.#story.events
-      .filter(({ type, role }) => type === 'PromotionStarted' && logged.includes(role))
+      .filter(({ type, role }) => type === 'PromotionStarted' && logged.has(role))
       .map(({ role, wallMs }) => ({ nameNode: role, atMs: wallMs }));
     const conflicts = writableTogether(clients?.acknowledged ?? [], [...this.#handovers, ...begun]);
     for (const { other, write } of conflicts.slice(0, 10))

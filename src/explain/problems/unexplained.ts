@@ -19,8 +19,6 @@ const FAILURE_WORDS =
   /fail|unable|cannot|n't|could not|error|refused|denied|timed? ?out|corrupt|invalid|missing|lost|abort|retry|dead/i;
 const CONNECTION_FAILURE =
   /(?:Connect\w*|EOF|Socket|ClosedChannel)Exception|Connection (?:refused|reset)|Broken pipe|Socket closed|not running/;
-/** Records whose own further lines can look like errors. The last lists each JournalNode's answer. */
-const QUOTES_LINES = /^STARTUP_MSG|thread dump|via RPC; falling back to streaming/;
 const TOOL = /args = \[-\w|successfully formatted|Successfully created \S+ in ZK|About to bootstrap Standby/;
 
 /** The daemons that logged the entries, or else their files. */
@@ -40,7 +38,7 @@ function isFailure(entry: Entry): boolean {
   if (level === undefined) return STRAY_ERROR.test(message) || rootExceptionOf(message) !== undefined;
   // A line in an unknown layout becomes part of the record before it.
   const stray = strayIn(entry);
-  return stray >= 0 && !QUOTES_LINES.test(message.slice(0, 100));
+  return stray >= 0 && !/^STARTUP_MSG|thread dump/.test(message.slice(0, 100));
 }
 
 function strayIn({ record: { message } }: Entry): number {

@@ -123,6 +123,8 @@ export const NAMENODE_MESSAGES = {
     text: ['Starting CacheReplicationMonitor with interval', 'Not starting CacheReplicationMonitor as'],
     meaning: 'The services of the active state are running.',
   },
+  // The JournalNodes' caches lack the edits, as after any start. The segments are read instead.
+  'cache-missed': { by, text: ['via RPC; falling back to streaming'], exclusive: true },
   'roll-failed': {
     by,
     text: ['Unable to trigger a roll of the active NN', 'Exception from remote name node'],
