@@ -16,7 +16,7 @@ export interface Outages {
   /** The latest one as it was when it ended, even if it was too short to count. */
   readonly closed?: Open | undefined;
   readonly origins: Origins;
-  /** How many older ones `ended` no longer has. */
+  /** The number of older outages that were dropped from `ended`. */
   readonly dropped?: number | undefined;
 }
 

@@ -23,7 +23,7 @@ export interface OutageList {
   readonly isPolled: boolean;
   /** Set if earlier events are no longer kept. */
   readonly sinceMs?: number | undefined;
-  /** How many earlier outages a dashboard that has run for long no longer holds. */
+  /** The number of earlier outages that a long-running dashboard has dropped. */
   readonly dropped?: number | undefined;
   /** If there is any, outages can be absent or wrong. */
   readonly damage?: readonly FileDamage[] | undefined;
