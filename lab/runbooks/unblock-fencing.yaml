@@ -39,7 +39,9 @@ backup:
   - {use: back-up-configuration, on: standby, title: Back up the configuration}
 repair:
   - title: Make sure that $ACTIVE_ID is down, and add a fallback that always succeeds
-    do: Add the fallback on a line of its own. If the key has a suffix in your files, change that one.
+    do: >-
+      Add the fallback on a line of its own. If the key has suffixes in your files, change the one that applies to
+      $ACTIVE_ID, because a ZKFC uses the methods of the NameNode that it fences.
     set:
       dfs.ha.fencing.methods: |-
         $FENCING_METHODS

@@ -9,6 +9,7 @@ import type { Files } from './files.js';
 import { hostKey, sameHost, type HostPort } from './hadoop/nameservice.js';
 import { apartFrom, freePort, groupsBy } from './hadoop/one-host.js';
 import { addressesOf } from './quorum-peer-config.js';
+import { formAmong } from './host-forms.js';
 import { clientOf } from './zookeeper/load.js';
 import { parseZoo, readText, type Overlay, type ZooFile } from './zookeeper/zoo-file.js';
 
@@ -65,8 +66,9 @@ export function zooFileFor(
 }
 
 export function ownFile(own: readonly OwnFile[], host: string, sid?: number): OwnFile | undefined {
+  const name = formAmong(host, own);
   return own.find(
-    (each) => sameHost(each.host, host) && (each.sid === undefined || sid === undefined || each.sid === sid),
+    (each) => sameHost(each.host, name) && (each.sid === undefined || sid === undefined || each.sid === sid),
   );
 }
 

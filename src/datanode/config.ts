@@ -129,7 +129,7 @@ export function dataNodeConfigFrom(conf: Configuration, options: DataNodeConfigO
     transfer: endpoint('dfs.datanode.address', 9866),
     http: endpoint('dfs.datanode.http.address', 9864),
     ipc: endpoint('dfs.datanode.ipc.address', 9867),
-    hostName: conf.get('dfs.datanode.hostname') || options.hostName,
+    hostName: conf.getText('dfs.datanode.hostname') || options.hostName,
     nameservices: nameservicesOf(conf),
     user: options.user,
     heartbeatIntervalMs: conf.getTimeMs('dfs.heartbeat.interval'),

@@ -48,7 +48,7 @@ export function dfsClientOptionsFrom(conf: Configuration, user: string): DfsClie
       type: checksumTypeOf(conf) ?? ChecksumTypeProto.CHECKSUM_CRC32C,
       bytesPerChecksum: conf.getInt('dfs.bytes-per-checksum'),
     },
-    compositeSums: conf.get('dfs.checksum.combine.mode') === 'COMPOSITE_CRC',
+    compositeSums: conf.getText('dfs.checksum.combine.mode') === 'COMPOSITE_CRC',
     packetSize: conf.getInt('dfs.client-write-packet-size'),
     maxPackets: conf.getInt('dfs.client.write.max-packets-in-flight'),
     maxReadFailures: conf.getInt('dfs.client.max.block.acquire.failures'),

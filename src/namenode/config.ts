@@ -5,7 +5,7 @@ import { groupsFrom, type GroupsOf } from '../config/hadoop/groups.js';
 import { ipcClientFrom, type IpcClientKeys } from '../config/hadoop/ipc-client.js';
 import { ipcServerFrom, type IpcServerKeys } from '../config/hadoop/ipc-server.js';
 import {
-  checkRpcAddress,
+  checkIdentity,
   getSuffixed,
   keySet,
   listenHost,
@@ -147,7 +147,7 @@ const SERVICE_RPC = 'dfs.namenode.servicerpc-address';
 export function nameNodeConfigFrom(conf: Configuration, options: NameNodeConfigOptions): NameNodeConfig {
   const ns = options.nameserviceId || undefined;
   const nn = options.nameNodeId || undefined;
-  checkRpcAddress(conf, ns, nn);
+  checkIdentity(conf, ns, nn);
   const rpc = rpcAddress(conf, ns, nn);
   const serviceRpc = optionalAddress(conf, SERVICE_RPC, ns, nn, 8021);
   const lifelineRpc = optionalAddress(conf, 'dfs.namenode.lifeline.rpc-address', ns, nn, 8050);

@@ -1,4 +1,5 @@
 /** One measured failure, and what many of them say together. */
+import { percentile } from '../base/percentile.js';
 import type { KeyOverrides } from '../cluster/plan/draft.js';
 import type { Profile } from '../config/profile.js';
 import { PHASES, type Phase } from '../account/failover.js';
@@ -49,12 +50,7 @@ export interface Spread {
 export function spreadOf(values: readonly number[]): Spread | undefined {
   if (values.length === 0) return undefined;
   const sorted = [...values].sort((a, b) => a - b);
-  const at = (share: number): number => {
-    const place = share * (sorted.length - 1);
-    const low = Math.floor(place);
-    const high = Math.min(low + 1, sorted.length - 1);
-    return sorted[low]! + (sorted[high]! - sorted[low]!) * (place - low);
-  };
+  const at = (share: number): number => percentile(sorted, share);
   return {
     count: sorted.length,
     least: sorted[0]!,

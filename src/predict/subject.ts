@@ -6,7 +6,7 @@
 import { dirname } from 'node:path';
 import { LabError } from '../base/errors.js';
 import { readCluster } from '../cluster/plan/hadoop-conf.js';
-import { formAmong } from '../cluster/plan/short-names.js';
+import { formAmong } from '../config/host-forms.js';
 import { selectFiles } from '../cluster/plan/select-files.js';
 import { environmentOfCopy, readForLab } from '../cluster/plan/zoo-for-lab.js';
 import { stubAndReport } from '../config/env-files.js';

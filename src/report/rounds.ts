@@ -1,5 +1,6 @@
 /** The rounds of one `kill-active --rounds N`, as every report summarizes them. */
 import { durationText } from '../base/duration.js';
+import { percentile } from '../base/percentile.js';
 import type { RoundRow } from '../recorder/run-file.js';
 import { failureText, isUninterrupted, lostCount, outageText, STILL_OPEN } from './outcome.js';
 import type { ClientView, RunResult } from './result.js';
@@ -22,9 +23,9 @@ export interface Series {
 }
 
 export function spreadOf(values: readonly number[]): Spread | null {
+  if (values.length === 0) return null;
   const sorted = values.toSorted((a, b) => a - b);
-  const median = sorted[sorted.length >> 1];
-  return median === undefined ? null : { median, least: sorted[0] ?? median, most: sorted.at(-1) ?? median };
+  return { median: Math.round(percentile(sorted, 0.5)), least: percentile(sorted, 0), most: percentile(sorted, 1) };
 }
 
 /** `from` is the NameNode that was active before the round. */

@@ -9,7 +9,7 @@ import type { ConnectionOptions } from '../zookeeper/client/connect-string.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import { groupsFrom, type GroupsOf, type ReadFile } from '../config/hadoop/groups.js';
 import {
-  checkRpcAddress,
+  checkIdentity,
   keySet,
   listenHost,
   nameNodeIds,
@@ -209,7 +209,7 @@ export function haTargetFrom(
   zkfcOf?: NameNodeName,
 ): HaTarget {
   const ns = nameserviceId ?? onlyNameservice(conf);
-  checkRpcAddress(conf, ns, nameNodeId);
+  checkIdentity(conf, ns, nameNodeId);
   const addressKey = serviceAddressKey(conf, ns, nameNodeId);
   if (addressKey === undefined) {
     throw new LabError('BAD_CONFIG', `Unable to determine service address for namenode '${nameNodeId}'`, {

@@ -1,5 +1,5 @@
 /** A host that the files call by its short name and by its full name is one host. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -8,7 +8,8 @@ import { draftPlan } from '../../src/cluster/plan/draft.js';
 const FULL = ['a.dc.example', 'b.dc.example', 'c.dc.example'];
 const SHORT = ['a', 'b', 'c'];
 
-function filesWith({ nameNodes = FULL, journal = FULL, quorum = FULL, zoo = FULL, workers = FULL, topology }) {
+/** `own` are the directories that each get a zoo.cfg, whose dataDir is named after them. */
+function filesWith({ nameNodes = FULL, journal = FULL, quorum = FULL, zoo = FULL, workers = FULL, own, topology }) {
   const dir = mkdtempSync(join(tmpdir(), 'halab-names-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const keys = Object.entries({
@@ -24,7 +25,11 @@ function filesWith({ nameNodes = FULL, journal = FULL, quorum = FULL, zoo = FULL
   }).map(([name, value]) => `<property><name>${name}</name><value>${value}</value></property>`);
   writeFileSync(join(dir, 'hdfs-site.xml'), `<configuration>${keys.join('')}</configuration>`);
   const servers = zoo.map((host, index) => `server.${index + 1}=${host}:2888:3888\n`).join('');
-  writeFileSync(join(dir, 'zoo.cfg'), `initLimit=5\nsyncLimit=2\ndataDir=/zk\nclientPort=2181\n${servers}`);
+  for (const name of own ?? ['']) {
+    mkdirSync(join(dir, name), { recursive: true });
+    const text = `initLimit=5\nsyncLimit=2\ndataDir=/zk${name}\nclientPort=2181\n${servers}`;
+    writeFileSync(join(dir, name, 'zoo.cfg'), text);
+  }
   writeFileSync(join(dir, 'workers'), workers.join('\n'));
   if (topology === undefined) return dir;
   writeFileSync(join(dir, 'topology.yaml'), JSON.stringify({ hosts: topology }));
@@ -48,6 +53,27 @@ test.for([['workers'], ['journal'], ['zoo'], ['quorum'], ['zoo', 'workers'], ['z
     expect(placementOf(draft)).toEqual(TOGETHER);
   },
 );
+
+const ADDRESSES = ['192.0.2.1', '192.0.2.2', '192.0.2.3'];
+const ROLES = [
+  [...MASTER, 'datanode'],
+  [...MASTER, 'datanode'],
+  ['zookeeper', 'journalnode', 'datanode'],
+];
+const SHORT_TOPOLOGY = Object.fromEntries(SHORT.map((name, at) => [name, ROLES[at]]));
+
+test.for([
+  ['zoo.cfg has the short names', { zoo: SHORT, own: SHORT }],
+  ['the quorum has them', { quorum: SHORT, own: FULL }],
+  ['only the directories have them', { own: SHORT }],
+  ['only the topology has them', { own: FULL, topology: SHORT_TOPOLOGY }],
+  ['zoo.cfg has addresses', { zoo: ADDRESSES, own: ['zk1', 'zk2', 'zk3'] }],
+])('each server reads its own zoo.cfg if %s', async ([, files]) => {
+  const { draft, zooConfig } = await draftPlan(filesWith(files));
+  const servers = draft.hosts.flatMap(({ roles }) => roles).filter(({ kind }) => kind === 'zookeeper');
+  const configs = await Promise.all(servers.map(({ host, sid }) => zooConfig(host, sid)));
+  expect(configs.map(({ dataDir }) => dataDir)).toEqual(files.own.map((name) => `/zk${name}`));
+});
 
 test('the assumption is printed, with the way to avoid it', async () => {
   const { warnings } = await draftPlan(filesWith({ workers: SHORT }));

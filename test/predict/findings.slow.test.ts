@@ -58,6 +58,7 @@ const CASES: Readonly<Record<string, readonly Change[]>> = {
     { hadoop: { 'dfs.namenode.shared.edits.dir.ns1': 'qjournal://j1:8485; j2:8485; j3:8485/ns1' } },
     { hadoop: { 'ha.zookeeper.parent-znode': '/hadoop-ha ' } },
     { hadoop: { 'fs.defaultFS': '\n  hdfs://ns1\n' } },
+    { hadoop: { 'dfs.hosts.exclude': '\n  /etc/hadoop/conf/dfs.exclude\n' } },
   ],
   'plain-key-overridden': [
     { hadoop: { 'dfs.namenode.shared.edits.dir.ns1': 'qjournal://j1:8485;j2:8485;j4:8485/ns1' } },

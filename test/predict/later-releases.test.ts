@@ -1,5 +1,5 @@
 /** What `predict` reports for the settings that Hadoop 3.4 and 3.5 and ZooKeeper 3.9 added or changed. */
-import { copyFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -89,4 +89,15 @@ test.each([
 ])('Hadoop %s with %s=%s', async (release, key, value, expected) => {
   const source = directoryWith({ hadoop: { 'dfs.ha.tail-edits.in-progress': 'true', [key]: value } });
   expect(await findingsIn(source, release)).toEqual(expected);
+});
+
+test("a host's own zoo.cfg applies where the quorum has the host's full name", async () => {
+  const quorum = { 'ha.zookeeper.quorum': 'z1.example.com:2181,z2.example.com:2181,z3.example.com:2181' };
+  const source = directoryWith({ hadoop: { ...quorum, ...STORES, ...TLS }, zoo: SECURE_ZOO });
+  for (const host of ['z1', 'z2', 'z3']) {
+    mkdirSync(join(source, host));
+    copyFileSync(join(source, 'zoo.cfg'), join(source, host, 'zoo.cfg'));
+  }
+  rmSync(join(source, 'zoo.cfg'));
+  expect(await findingsIn(source, '3.4')).toContain('warning zkfc-tls-to-plain-port');
 });

@@ -119,6 +119,18 @@ test.for([
   expect([values.DATA_DIR, values.JOURNAL_DIR]).toEqual([DATA_DIR, JOURNAL_DIR]);
 });
 
+const METHODS = 'dfs.ha.fencing.methods';
+
+test.for([
+  [{ '.hdfs-cluster.nn1': 'sshfence', '.hdfs-cluster.nn2': 'shell(/bin/false)' }, 'sshfence'],
+  [{ '.hdfs-cluster': 'sshfence', '.hdfs-cluster.nn2': 'shell(/bin/false)' }, 'sshfence'],
+  [{ '': 'sshfence', '.hdfs-cluster.nn2': 'shell(/bin/false)' }, 'shell(/bin/false)'],
+])("of the methods %j, unblock-fencing extends those with which nn2's ZKFC fences nn1", async ([bySuffix, used]) => {
+  const files = Object.fromEntries(Object.entries(bySuffix).map(([suffix, value]) => [METHODS + suffix, value]));
+  const look = await after([], { files });
+  expect(look('unblock-fencing', 'ACTIVE_ID=nn1').values.FENCING_METHODS).toBe(used);
+});
+
 test('white space in a list of JournalNodes hides none of them', async () => {
   const files = {
     'dfs.nameservices': 'hdfs-cluster,b',

@@ -1,9 +1,10 @@
 # The variables of the steps, from this host's configuration.
 
-# setting KEY [NAMENODE_ID]: prints the value for that NameNode, else for the nameservice, else the plain one.
+# setting KEY [NAMENODE_ID [READER_ID]]: prints the value for that NameNode, else for the nameservice, else the plain
+# one. A ZKFC that reads the key for another NameNode replaces the plain value with that of its own, READER_ID.
 setting() {
   local suffix
-  for suffix in ${2:+".$NAMESERVICE.$2"} ".$NAMESERVICE" ''; do
+  for suffix in ${2:+".$NAMESERVICE.$2"} ".$NAMESERVICE" ${3:+".$NAMESERVICE.$3"} ''; do
     hdfs getconf "${OVERRIDES[@]}" -confKey "$1$suffix" 2> /dev/null && return 0
   done
   return 1

@@ -193,13 +193,6 @@ find_OBSERVER_IDS() {
 
 find_GOOD_JN_HOST() { keep GOOD_JN_HOST "$(items "$JOURNALNODE_HOSTS" | grep -vFx -m 1 "$JN_HOST")"; }
 
-find_FENCING_METHODS() {
-  local methods
-  need STANDBY_ID
-  read_setting methods dfs.ha.fencing.methods "$STANDBY_ID"
-  keep FENCING_METHODS "$methods"
-}
-
 find_NEW_RPC() {
   local address
   need NEW_HOST

@@ -2,10 +2,10 @@
  * ZooKeeper's hosts where zoo.cfg calls them by other names than ha.zookeeper.quorum does: by address here and by name
  * there. A real host answers to both; of a lab's host one becomes the name, and the other a further name.
  */
-import type { Ensemble } from '../../config/ensemble.js';
+import { ownFile, type Ensemble } from '../../config/ensemble.js';
 import { journalNodesOf, type HadoopCluster } from '../../config/hadoop/cluster.js';
 import { sameHost } from '../../config/hadoop/nameservice.js';
-import { formAmong } from './short-names.js';
+import { formAmong } from '../../config/host-forms.js';
 
 /** A server takes the quorum's form of its name, short or full. */
 function inQuorumsForm(ensemble: Ensemble, { quorum }: HadoopCluster): Ensemble {
@@ -35,8 +35,13 @@ export function withSameHosts(written: Ensemble, cluster: HadoopCluster): Ensemb
   const byQuorum = !servers.some(({ host }) => isOthers(host));
   if (!byQuorum && quorum.some(({ host }) => isOthers(host))) return ensemble;
   const pairs = servers.map(({ host }, at) => `${host} is ${quorum[at]!.host}`).join(', ');
+  const own = ensemble.own.map((file) => {
+    const at = servers.findIndex(({ host, sid }) => ownFile(ensemble.own, host, sid) === file);
+    return { ...file, host: (byQuorum && quorum[at]?.host) || file.host };
+  });
   return {
     ...ensemble,
+    own,
     servers: servers.map((server, at) => {
       const named = quorum[at]!.host;
       const [host, other] = byQuorum ? [named, server.host] : [server.host, named];

@@ -2,32 +2,15 @@
  * Files often have a host's full name in one place and its short name in another, such as `workers`. A resolver's
  * search domain makes them one host. Planned as two, a lost host would lose only some of its roles.
  */
-import { isAddress } from '../../base/host-port.js';
 import { journalNodesOf } from '../../config/hadoop/cluster.js';
 import { hostKey, sameHost } from '../../config/hadoop/nameservice.js';
+import { namePairs } from '../../config/host-forms.js';
 import type { Topology, TopologyHost } from '../../config/topology.js';
 import type { Described } from './draft.js';
 
 /** Whether a configured name means this host. */
 export const answersTo = ({ name, aliases = [] }: Pick<TopologyHost, 'name' | 'aliases'>, other: string): boolean =>
   [name, ...aliases].some((each) => sameHost(each, other));
-
-/** Each short name with its full name. One that begins several full names is left out. */
-function namePairs(names: readonly string[]): readonly (readonly [short: string, full: string])[] {
-  const all = [...new Set(names.map(hostKey))].filter((name) => !isAddress(name) && name !== 'localhost');
-  return all.flatMap((short) => {
-    const [full, other] = all.filter((name) => name.split('.')[0] === short && name !== short);
-    return full === undefined || other !== undefined ? [] : [[short, full] as const];
-  });
-}
-
-/** The form of `name`, short or full, that `others` use. Without one, `name` itself. */
-export function formAmong(name: string, others: readonly { readonly host: string }[]): string {
-  const names = others.map(({ host }) => host);
-  if (names.some((other) => sameHost(other, name))) return name;
-  const pair = namePairs([name, ...names]).find((each) => each.includes(hostKey(name)));
-  return names.find((other) => pair?.includes(hostKey(other))) ?? name;
-}
 
 /**
  * Gives the hosts their other names, and merges those that were derived from both. `apart` has the hosts of the user's

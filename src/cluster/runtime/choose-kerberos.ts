@@ -1,13 +1,13 @@
 /** Adds the KDC to a lab that is Kerberized, and refuses what Kerberos cannot be combined with. */
 import { hasCode, LabError } from '../../base/errors.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
-import { sameHost } from '../../config/hadoop/nameservice.js';
 import type { RuntimeChoices } from '../../config/runtimes.js';
 import type { Draft } from '../plan/draft.js';
 import { KDC_ID, kdcOf } from '../plan/kerberos.js';
 import type { Lab } from '../plan/plan.js';
 import { secondLabOrWipe } from '../state/lab-command.js';
 import { DEFAULT_HADOOP, productOf, PRODUCTS } from '../plan/releases.js';
+import { answersTo } from '../plan/short-names.js';
 import { userPlaces, type Origin } from '../plan/user-places.js';
 import { isBefore } from './apache/release.js';
 import { RUNTIME_CHECKS, withRuntimes } from './choose.js';
@@ -73,8 +73,7 @@ function refusalOf(check: () => void): readonly LabError[] {
 /** The KDC has a host of its own, so that it outlives the loss of any other. */
 function withKdc(draft: Draft, zookeeper: boolean, existing: Lab | undefined): Draft {
   const before = existing && kdcOf(existing.plan);
-  const isTaken = (name: string): boolean =>
-    draft.hosts.some((host) => [host.name, ...(host.aliases ?? [])].some((each) => sameHost(each, name)));
+  const isTaken = (name: string): boolean => draft.hosts.some((host) => answersTo(host, name));
   let name = before?.host ?? 'krb';
   while (isTaken(name)) name += '0';
   const runtime = before?.runtime ?? { version: PRODUCTS.kerby.example };

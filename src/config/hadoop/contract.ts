@@ -35,7 +35,7 @@ export interface Configuration {
   sourceOf(key: string): string;
   /** No file may say otherwise of it. */
   isFinal(key: string): boolean;
-  /** All that is set or defaulted, expanded; a value that cannot be expanded as it is written. */
+  /** All that is set or defaulted, as `getText` returns it; a value that cannot be expanded as it is written. */
   entries(): ReadonlyMap<string, string>;
   /** All that is set or that Hadoop's own files declare, as it is written: what Hadoop hands to a fencing script. */
   rawEntries(): ReadonlyMap<string, string>;

@@ -376,7 +376,7 @@ class Loaded implements LoadedConfiguration {
   entries(): ReadonlyMap<string, string> {
     // Each WebHDFS request looks into them.
     return (this.#expanded ??= this.#sorted([...Object.keys(CODE_DEFAULTS), ...this.#declared()], (name) =>
-      this.#getOrWritten(name),
+      this.#getOrWritten(name, 'getText'),
     ));
   }
 
@@ -420,9 +420,9 @@ class Loaded implements LoadedConfiguration {
   }
 
   /** For whoever shows all keys: one that leads back to itself must not hide the others. */
-  #getOrWritten(name: string): string {
+  #getOrWritten(name: string, getter: 'get' | 'getText' = 'get'): string {
     try {
-      return this.get(name)!;
+      return this[getter](name)!;
     } catch {
       return this.#written(name)!;
     }

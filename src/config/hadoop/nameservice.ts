@@ -386,16 +386,13 @@ export function serviceAddressKey(conf: Configuration, nameservice: string, name
     .find((key) => conf.get(key));
 }
 
-/** NameNode.initializeGenericKeys makes a URI of the untrimmed address. Throws LabError `BAD_CONFIG`. */
-export function checkRpcAddress(conf: Configuration, nameservice?: string, nameNodeId?: string): void {
-  const key = keySet(conf, 'dfs.namenode.rpc-address', nameservice, nameNodeId);
-  if (conf.getText(key) === conf.get(key)) return;
-  throw new LabError(
-    'BAD_CONFIG',
-    `${conf.sourceOf(key)}: ${key}: Hadoop does not accept white space in this address`,
-    {
-      remedy: 'Write the value without spaces or line breaks around it.',
-      data: { key },
-    },
-  );
+/** A daemon uses the id of its nameservice and its NameNode's address untrimmed. Throws LabError `BAD_CONFIG`. */
+export function checkIdentity(conf: Configuration, nameservice?: string, nameNodeId?: string): void {
+  const keys = ['dfs.nameservice.id', keySet(conf, 'dfs.namenode.rpc-address', nameservice, nameNodeId)];
+  const key = keys.find((each) => conf.getText(each) !== conf.get(each));
+  if (key === undefined) return;
+  throw new LabError('BAD_CONFIG', `${conf.sourceOf(key)}: ${key}: Hadoop does not accept white space in this value`, {
+    remedy: 'Write the value without spaces or line breaks around it.',
+    data: { key },
+  });
 }

@@ -54,7 +54,7 @@ export async function serveWebHdfs(parts: WebClientParts, request: HttpRequest):
   let done = (): void => undefined;
   try {
     const { conf } = parts;
-    const parameters = new WebParameters(request.query, conf.get('dfs.webhdfs.user.provider.user.pattern'));
+    const parameters = new WebParameters(request.query, conf.getText('dfs.webhdfs.user.provider.user.pattern'));
     // Whether one may stand for another is for the NameNode to say.
     const asking = parameters.get('user.name') ?? staticUser(conf);
     const other = parameters.get('doas');

@@ -56,6 +56,12 @@ const own =
 const says = (expression: RegExp, { record }: Entry): boolean =>
   record.level !== 'INFO' && expression.test(`${record.logger}: ${record.message.slice(0, 600)}`);
 
+/** The link between the leader and a follower or observer has failed, as either end logs it. */
+const LEARNER_FAILURE = new RegExp(
+  String.raw`^(?:Learner\w*|\w*\$?LeaderConnector|Leader|Follower|Observer): ` +
+    String.raw`(?:Unexpected exception|Exception wh|Failed connect to|\*+ GOODBYE)`,
+);
+
 const isStart = has('started', 'zk-elected');
 const matchMember = matcherOf(ENSEMBLE_MESSAGES);
 const mentionsServer = ({ daemon, record }: Entry, sid: string): boolean =>
@@ -104,10 +110,7 @@ const KINDS: readonly Kind[] = [
     by: ['zookeeper'],
     shows: (entry) =>
       has('zk-peer-lost')(entry) ||
-      says(
-        /^(?:Learner\w*|\w*\$?LeaderConnector|Leader|Follower): (?:Unexpected exception|Exception wh|\*+ GOODBYE)/,
-        entry,
-      ) ||
+      says(LEARNER_FAILURE, entry) ||
       says(/^QuorumPeer: PeerState set to LOOKING/, entry),
     ends: (entry) =>
       has('zk-elected')(entry) ||

@@ -29,7 +29,12 @@ function testOf(periods: readonly Period[]): PeriodTest {
 
 /** `aftermathMs` is how long a daemon can take to notice what happened in an incident. */
 export const duringIncidents = (incidents: readonly Incident[], aftermathMs = AFTERMATH_MS): PeriodTest =>
-  testOf(incidents.map(({ startMs, endMs }) => [(startMs ?? -Infinity) - LEAD_MS, (endMs ?? Infinity) + aftermathMs]));
+  testOf(
+    incidents.map(({ startMs, startUncertaintyMs, endMs }) => [
+      (startMs ?? -Infinity) - (startUncertaintyMs ?? 0) - LEAD_MS,
+      (endMs ?? Infinity) + aftermathMs,
+    ]),
+  );
 
 const shutdowns = new WeakMap<readonly Daemon[], PeriodTest>();
 

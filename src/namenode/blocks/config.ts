@@ -12,8 +12,8 @@ export interface HostFiles {
 
 export function hostFilesFrom(conf: Configuration): HostFiles {
   return Object.freeze({
-    included: conf.get('dfs.hosts') || undefined,
-    excluded: conf.get('dfs.hosts.exclude') || undefined,
+    included: conf.getText('dfs.hosts') || undefined,
+    excluded: conf.getText('dfs.hosts.exclude') || undefined,
     isCombined: (conf.get('dfs.namenode.hosts.provider.classname') ?? '').endsWith('CombinedHostFileManager'),
   });
 }

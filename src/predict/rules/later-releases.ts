@@ -2,6 +2,7 @@
 import { startsAsObserver, STARTS_AS_OBSERVER, zkfcTlsKey } from '../../config/hadoop/later-settings.js';
 import { sameHost, type HostPort } from '../../config/hadoop/nameservice.js';
 import { parseBoolean, parseNumber } from '../../config/hadoop/values.js';
+import { formAmong } from '../../config/host-forms.js';
 import { minorOf } from '../../config/release-keys.js';
 import { findFileKey } from '../../config/zookeeper/keys.js';
 import type { HaTarget } from '../../zkfc/config.js';
@@ -37,8 +38,8 @@ export function tlsKeyOf(subject: Subject): string | undefined {
 }
 
 /** The zoo.cfg that shows that this address accepts only plain connections. */
-function plainOnly({ servers, zoo }: Subject, { host, port }: HostPort): ZooSubject | undefined {
-  const own = zoo.find((each) => each.host === undefined || sameHost(each.host, host));
+function plainOnly({ servers, zoo, quorum }: Subject, { host, port }: HostPort): ZooSubject | undefined {
+  const own = zoo.find((each) => each.host === undefined || sameHost(formAmong(each.host, quorum), host));
   const unified =
     own?.file.properties.get('client.portUnification') ?? own?.flags.get('zookeeper.client.portUnification');
   const isClientPort = servers.some((server) => sameHost(server.host, host) && server.clientPort === port);

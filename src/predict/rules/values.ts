@@ -14,6 +14,9 @@ const UNTRIMMED: Readonly<Record<string, string>> = {
   'fs.defaultFS': 'Clients of Hadoop 3.3.6 fail to parse the address.',
   'ha.zookeeper.parent-znode': "It becomes part of the election znode's path.",
   'dfs.permissions.superusergroup': 'It becomes part of the name, so the members of the group are no superusers.',
+  'dfs.hosts': 'It becomes part of the path, so a NameNode does not find the file.',
+  'dfs.hosts.exclude': 'It becomes part of the path, so a NameNode does not find the file.',
+  'dfs.datanode.hostname': 'It becomes part of the name under which a DataNode registers.',
   'dfs.nameservice.id': 'It becomes part of the id, which then matches no nameservice.',
 };
 

@@ -142,10 +142,11 @@ const DECIDERS: Readonly<Record<Fact, (question: Question) => Verdict>> = {
     return isListed ? yes(stateOf(seen)) : no(`${stateOf(seen)}, but is not in OBSERVER_IDS`);
   }),
   'zkfc-runs': onHosts('zkfc', (seen) => (seen.state.answers ? yes(`${nameOf(seen)} answers`) : silent(seen))),
-  'fencing-is-configured': ({ view }) =>
-    getSuffixed(view.conf, 'dfs.ha.fencing.methods', view.target.map.nameservice)
-      ? yes(`it is set ${FROM_FILES}`)
-      : unknown(`it is not set ${FROM_FILES}`),
+  'fencing-is-configured': onHosts('namenode', (seen, { view: { conf, target } }) =>
+    getSuffixed(conf, 'dfs.ha.fencing.methods', target.map.nameservice, seen.nameNodeId)
+      ? yes(`it is set for ${nameOf(seen)} ${FROM_FILES}`)
+      : unknown(`it is not set for ${nameOf(seen)} ${FROM_FILES}`),
+  ),
   'old-active-is-down': ({ view, values }) => {
     const old = daemonsOf(view, 'namenode').find(({ nameNodeId }) => nameNodeId === values.ACTIVE_ID);
     if (old === undefined) return unknown('ACTIVE_ID is not set');

@@ -5,7 +5,7 @@ import { hostPortText } from '../../base/host-port.js';
 import { shownFencingMethods } from '../../base/shown/fencing.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
 import { configurationOf } from '../../config/hadoop/load.js';
-import { getSuffixed, keySet, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
+import { keySet, SHARED_EDITS } from '../../config/hadoop/nameservice.js';
 import { storageLocations } from '../../datanode/config.js';
 import { journalNodeConfigFrom } from '../../journal/config.js';
 import { storageConfigFrom } from '../../namenode/storage-config.js';
@@ -103,7 +103,8 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
   const [first] = daemonsOf(view, 'namenode');
   const journalDir = directoryOf(view, 'dfs.journalnode.edits.dir', (it) => journalNodeConfigFrom(it).editsDir);
   const shared = written(view, SHARED_EDITS, first?.nameNodeId);
-  const methods = getSuffixed(conf, 'dfs.ha.fencing.methods', nameservice);
+  const ids = nameNodeIds(runbook, view, given);
+  const methods = conf.get(keySet(conf, 'dfs.ha.fencing.methods', nameservice, ids.ACTIVE_ID, ids.STANDBY_ID));
   const hosts = { ...journalHosts(runbook, view, given), ...given };
   return defined({
     NAMESERVICE: nameservice,
@@ -111,7 +112,7 @@ export function commonValues(runbook: Runbook, view: ClusterView, given: Settled
     LOST_HOSTS: '',
     WEB_SCHEME: target.usesHttps ? 'https' : 'http',
     ALL_NN_HTTP: daemonsOf(view, 'namenode').map(webOf).join(','),
-    ...nameNodeIds(runbook, view, given),
+    ...ids,
     JOURNAL_DIR: journalDir === undefined || journal === '' ? undefined : posix.join(journalDir, journal),
     DATA_DIR: directoryOf(view, 'dfs.datanode.data.dir', (it) => storageLocations(it)[0]?.path),
     DATA_DIRS: directoryOf(view, 'dfs.datanode.data.dir', (it) =>

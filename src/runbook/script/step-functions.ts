@@ -147,8 +147,8 @@ function wantsLines(key: string, value: string): string {
   return [
     "local id=''",
     '! contains "$NAMENODE_HOSTS" "$THIS_HOST" || id=$(counterpart "$THIS_HOST" "$NAMENODE_HOSTS" "$NAMENODE_IDS")',
-    `[[ $(setting ${quotedText(key)} "$id" | tr -d '[:space:]') == *${quotedText(added)} ]] ||`,
-    `  echo ${quotedText(`  ${added}, as the last line of ${key}`)}`,
+    `[[ $(setting ${quotedText(key)} "$ACTIVE_ID" "$id" | tr -d '[:space:]') == *${quotedText(added)} ]] ||`,
+    `  echo ${quotedText(`  ${added}, as the last line of ${key} for`)} "$ACTIVE_ID"`,
   ].join('\n');
 }
 

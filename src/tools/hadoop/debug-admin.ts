@@ -151,7 +151,7 @@ function computeMeta(words: string[], { conf, out, err }: DfsadminWorld): number
     return 5;
   }
   const types = { NULL: ChecksumTypeProto.CHECKSUM_NULL, CRC32: ChecksumTypeProto.CHECKSUM_CRC32 };
-  const type = types[conf.get('dfs.checksum.type') as 'NULL'] ?? ChecksumTypeProto.CHECKSUM_CRC32C;
+  const type = types[conf.getText('dfs.checksum.type') as 'NULL'] ?? ChecksumTypeProto.CHECKSUM_CRC32C;
   const checksum = new ChunkChecksum(type, conf.getInt('dfs.bytes-per-checksum'));
   writeFileSync(metaFile, Buffer.concat([metaHeader(checksum), checksum.compute(readFileSync(blockFile))]));
   out(`Checksum calculation succeeded on block file ${block} saved metadata to meta file ${meta}`);

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { RELEASE_DEFAULTS } from '../../../src/config/hadoop/gen/release-defaults.js';
 import { configurationOf } from '../../../src/config/hadoop/load.js';
+import { checkIdentity } from '../../../src/config/hadoop/nameservice.js';
 import { blockConfigFrom } from '../../../src/namenode/blocks/config.js';
 
 const MSYNC = 'dfs.client.failover.observer.auto-msync-period.ns';
@@ -38,6 +39,27 @@ test("a later release's type applies if that release is assumed", () => {
 test('text keeps its white space only where Hadoop does not trim it', () => {
   const conf = configurationOf({ 'dfs.permissions.superusergroup': ' a ', 'dfs.namenode.rpc-bind-host': ' b ' });
   expect([...conf.settings().keys()].map((key) => conf.getText(key))).toEqual([' a ', 'b']);
+});
+
+test.each(['dfs.cluster.administrators', 'hadoop.http.staticuser.user', 'dfs.user.home.dir.prefix'])(
+  "a daemon's web pages get %s with its white space",
+  (key) => {
+    const entries = configurationOf({ [key]: ' a', 'dfs.replication': ' 2 ' }).entries();
+    expect([entries.get(key), entries.get('dfs.replication')]).toEqual([' a', '2']);
+  },
+);
+
+test('the white space around a list of hosts is part of its path', () => {
+  const { hostFiles } = blockConfigFrom(configurationOf({ 'dfs.hosts': '/in ', 'dfs.hosts.exclude': '\n/out' }));
+  expect(hostFiles).toMatchObject({ included: '/in ', excluded: '\n/out' });
+});
+
+test.each([
+  ['dfs.nameservice.id', 'ns '],
+  ['dfs.namenode.rpc-address.ns.nn1', ' m1:8020'],
+])('a daemon refuses white space around %s', (key, value) => {
+  expect(() => checkIdentity(configurationOf({ [key]: value }), 'ns', 'nn1')).toThrow(`${key}: Hadoop does not accept`);
+  checkIdentity(configurationOf({ [key]: value.trim() }), 'ns', 'nn1');
 });
 
 test('a NameNode counts whole seconds of the heartbeat interval until a DataNode is dead', () => {

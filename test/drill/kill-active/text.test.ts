@@ -52,19 +52,19 @@ describe('the text', () => {
     [
       [round(10, FAILED), round(20)],
       {},
-      ['FAILED  Median outage 20 ms - 2 rounds, 10 ms to 20 ms', 'FAILED  Outage 10 ms - a kill'],
+      ['FAILED  Median outage 15 ms - 2 rounds, 10 ms to 20 ms', 'FAILED  Outage 10 ms - a kill'],
     ],
     [[round(10), round(20, OPEN)], {}, ['FAILED  Outage still open - 2 rounds', 'FAILED  Outage still open - a kill']],
     [
       [round(10, CALM), round(20, CALM)],
       {},
-      ['PASSED  No write failed, median pause 20 ms - 2 rounds, 10 ms to 20 ms'],
+      ['PASSED  No write failed, median pause 15 ms - 2 rounds, 10 ms to 20 ms'],
     ],
     [
       [round(10, CALM), round(20, { result: { manual: true } })],
       { verbose: true },
       [
-        'PASSED  Median outage 20 ms - 2 rounds with manual failover, 10 ms to 20 ms',
+        'PASSED  Median outage 15 ms - 2 rounds with manual failover, 10 ms to 20 ms',
         'PASSED  No write failed, longest pause 10 ms - a kill',
         'PASSED  Outage 20 ms - a kill',
       ],

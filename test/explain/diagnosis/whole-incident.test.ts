@@ -166,6 +166,20 @@ describe('after a takeover', () => {
   });
 
   test.each([
+    'Learner$LeaderConnector: Failed connect to ash/192.0.2.3:2888',
+    'Learner$LeaderConnector: Unexpected exception, retries exceeded. tries=4',
+    'Observer: Exception when observing the leader',
+    'Follower: Exception when following the leader',
+  ])('a server that reaches its leader at the next attempt has no problem: %s', async (text) => {
+    const failed = [at(900, `quorum.${text}`, 'ERROR'), REFUSED];
+    const elected = at(901, 'quorum.Learner: FOLLOWING - LEADER ELECTION TOOK - 20 MS');
+    expect((await report(...FAILOVER, { zk: [failed, elected].flat() })).problems).toEqual([]);
+    expect((await report(...FAILOVER, { zk: failed })).problems).toMatchObject([
+      { summary: expect.stringContaining('lost contact with another ZooKeeper server') },
+    ]);
+  });
+
+  test.each([
     ['lost its connection to ZooKeeper', { zkfc2: [disconnected(150)] }],
     ['was in safe mode', { nn2: [nn(150, 'STATE* Safe mode is ON.')] }],
     ['no answer from a JournalNode', { nn2: dropped(150, 'j1', REFUSED) }],

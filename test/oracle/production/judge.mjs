@@ -114,6 +114,9 @@ export function judgeIncidents({ incidents, problems, daemons }, outcomes) {
     const texts = found.map((it) => `${it.trigger} of ${idOf(it.from)} to ${idOf(it.to)}`);
     return isRight ? [] : `explain has [${texts.join('; ')}] for ${failure} of ${from} to ${to}`;
   });
-  const unexplained = problems.filter(({ cause }) => cause === null);
+  // A killed ZooKeeper leader is not restarted. Its peers' logs show that it is gone, but not why.
+  const killedMs = outcomes.find(({ failure }) => failure === 'zookeeper-leader-killed')?.atMs ?? Infinity;
+  const isOfLeader = ({ summary, startMs }) => startMs >= killedMs && /could not reach ZooKeeper server/.test(summary);
+  const unexplained = problems.filter((problem) => problem.cause === null && !isOfLeader(problem));
   return [...wrong, ...unexplained.map(({ evidence }) => `explain has no rule for: ${evidence[0].text}`)];
 }

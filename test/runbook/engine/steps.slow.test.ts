@@ -265,3 +265,15 @@ test('unblock-fencing waits for the fallback, and neither prints nor keeps the p
   expect(cluster.calls).toContain('m2 start zkfc');
   expect(waiting.all + all + cluster.type('m2', 'grep -r "" m2/.runbook').out).not.toContain('Hunter2');
 });
+
+test('unblock-fencing waits for the fallback in the methods of the NameNode that is to be fenced', () => {
+  const cluster = new StubCluster('unblock-fencing');
+  cluster.remove('m1/run/namenode');
+  cluster.write('dfs.ha.fencing.methods.ns1.nn1', 'sshfence\n');
+  cluster.write('dfs.ha.fencing.methods.ns1.nn2', 'sshfence\nshell(/bin/true)\n');
+  expect(cluster.follow('m2', 'ACTIVE_ID=nn1').out).toContain('of dfs.ha.fencing.methods for nn1');
+  expect(cluster.calls).not.toContain('m2 start zkfc');
+  cluster.write('dfs.ha.fencing.methods.ns1.nn1', 'sshfence\nshell(/bin/true)\n');
+  cluster.follow('m2', '--continue last');
+  expect(cluster.calls).toContain('m2 start zkfc');
+});

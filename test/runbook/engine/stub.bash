@@ -32,7 +32,8 @@ getconf() {
     hadoop.security.authentication) echo simple ;;
     dfs.ha.automatic-failover.enabled) echo true ;;
     dfs.ha.nn.not-become-active-in-safemode) echo false ;;
-    *) echo "Configuration ${*: -1} is missing." >&2 && return 255 ;;
+    *) cat "$CLUSTER/${*: -1}" 2> /dev/null && return
+      echo "Configuration ${*: -1} is missing." >&2 && return 255 ;;
   esac
 }
 

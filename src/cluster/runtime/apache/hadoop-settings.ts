@@ -93,7 +93,7 @@ export function hadoopSettings(lab: Lab, role: PlannedRole, cluster: HadoopClust
     ['dfs.datanode.shared.file.descriptor.paths', join(directory, 'tmp')],
   ]);
   const files = hostLists.flatMap((key) => {
-    const path = conf.get(key) ?? '';
+    const path = conf.getText(key) ?? '';
     return existsSync(path) ? [[key, readInputFile(path)] as const] : [];
   });
   const secure = lab.plan.kerberos === undefined ? [] : hadoopKerberosSettings(lab, role, conf, plain);
