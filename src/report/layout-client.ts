@@ -49,14 +49,18 @@ export function layoutClient(
     failuresX: failuresMs.filter((ms) => ms >= fromMs && ms <= toMs).map((ms) => xOf(scale, ms)),
     gaps: gaps
       .filter((gap) => gap.toMs > fromMs && gap.fromMs < toMs)
-      .map((gap) => {
+      .map((gap, index, shown) => {
         const x = xOf(scale, gap.fromMs);
         const gapWidth = Math.max(1.5, xOf(scale, gap.toMs) - x);
         const text = gap.open === true ? STILL_OPEN : durationText(gap.toMs - gap.fromMs);
         const length = gap.open === true ? 'until the end' : `for ${text}`;
         const room = textWidth(text, 12);
         const at = room + 6 <= gapWidth ? x + (gapWidth - room) / 2 : beside(x + gapWidth, room, left, right);
-        const isFree = rows.place(at - 3, at + room + 3) !== undefined;
+        // On top of a longer outage, the text would read as that one's duration.
+        const isOnLonger = shown
+          .slice(0, index)
+          .some((longer) => xOf(scale, longer.fromMs) < at + room && at < xOf(scale, longer.toMs));
+        const isFree = !isOnLonger && rows.place(at - 3, at + room + 3) !== undefined;
         return {
           x,
           y,

@@ -47,8 +47,8 @@ for (const seed of seeds) {
     : {};
   if (options.record && outcomes) record(seed, outcomes, logs);
   const text = (ms) => (ms === null ? 'no end' : seconds(ms));
-  for (const { failure, ms, medianMs, isNearMedian } of times)
-    console.log(`${seed} ${failure}: ${text(ms)}, predicted median ${text(medianMs)}${isNearMedian ? '' : ' (far)'}`);
+  for (const { failure, ms, medianMs } of times)
+    console.log(`${seed} ${failure}: ${text(ms)}, predicted median ${text(medianMs)}`);
   for (const difference of differences) console.log(`${seed} DIFFERS: ${difference}`);
   if (differences.length > 0) failed++;
 }

@@ -69,6 +69,7 @@ test.each([
   [['--cluster', '/etc/hadoop/conf'], '--cluster needs the id of a runbook'],
   [['hand-over', '--var', 'ACTIVE_ID=nn1'], '--var applies only to a real cluster'],
   [['hand-over', '--cluster', 'conf', '--rehearse'], 'cannot be used with'],
+  [['hand-over', '--cluster', 'conf', 'ACTIVE_ID=nn1'], 'a variable needs the option --var'],
   [['hand-over', '--hadoop', '3.3.6'], '--hadoop applies only to a rehearsal'],
   [['hand-over', '--rehearse', join(root, 'configs/federation')], 'it has several nameservices'],
   [['hand-over', '--rehearse', join(root, 'configs/federation'), '--ns', 'x'], 'unknown nameservice x'],

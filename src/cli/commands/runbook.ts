@@ -57,6 +57,8 @@ export async function runbookCommand(
   const flag = (['hadoop', 'to', 'zookeeper', 'ns', 'dir', 'scripts'] as const).find(
     (name) => options[name] !== undefined,
   );
+  if (/^[A-Z_]+=/.test(topology ?? ''))
+    throw new LabError('USAGE', 'a variable needs the option --var', { remedy: 'Write --var NAME=VALUE.' });
   if (flag !== undefined || topology !== undefined)
     throw new LabError('USAGE', `${flag === undefined ? 'a configuration' : `--${flag}`} applies only to a rehearsal`, {
       remedy: 'Add --rehearse, which runs the runbook in a private lab.',

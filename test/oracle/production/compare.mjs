@@ -19,13 +19,9 @@ const outcomeText = ({ to, outageMs, abortMs, states }) =>
     .flat()
     .join(', ');
 
-/** `predict` gives a range, because the time depends on the phase of a timer. `nearestMs` is its nearest point. */
 function timesOf(outcome, { outcome: { total } }) {
-  if (FAILURES[outcome.failure].waitsFor === 'nothing') return { ms: outcome.outageMs, medianMs: 0, nearestMs: 0 };
-  const ms = measuredMs(outcome);
-  if (total === undefined) return { ms, medianMs: null, nearestMs: null };
-  const nearestMs = Math.min(total.most, Math.max(total.least, ms ?? Infinity));
-  return { ms, medianMs: Math.round(total.median), nearestMs: Math.round(nearestMs) };
+  if (FAILURES[outcome.failure].waitsFor === 'nothing') return { ms: outcome.outageMs, medianMs: 0 };
+  return { ms: measuredMs(outcome), medianMs: total === undefined ? null : Math.round(total.median) };
 }
 
 const agrees = (ms, predictedMs) =>
@@ -37,17 +33,17 @@ export function compareWithApache(seed, { outcomes, logs }) {
   return withFiles(drawProduction(seed), async (source) => {
     const own = (await simulateFailures(source, failures, seed)).outcomes;
     const { predicted } = await predictFailures(source, failures, RELEASES.hadoop);
-    const times = outcomes.map((outcome, index) => {
-      const found = timesOf(outcome, predicted[index]);
-      return { failure: outcome.failure, ...found, isNearMedian: agrees(found.ms, found.medianMs) };
-    });
+    const times = outcomes.map((outcome, index) => ({
+      failure: outcome.failure,
+      ...timesOf(outcome, predicted[index]),
+    }));
     const differences = [
       ...outcomes.flatMap((outcome, index) => {
         const [ours, theirs] = [own[index], outcome].map(outcomeText);
         return ours === theirs ? [] : `${failures[index]} gives ${ours}; on Apache ${theirs}`;
       }),
-      ...times.flatMap(({ failure, ms, nearestMs }) =>
-        agrees(ms, nearestMs) ? [] : `${failure} took ${ms} ms, and the nearest prediction is ${nearestMs} ms`,
+      ...times.flatMap(({ failure, ms, medianMs }) =>
+        agrees(ms, medianMs) ? [] : `${failure} took ${ms} ms, and the predicted median is ${medianMs} ms`,
       ),
       ...judgeIncidents(await explain(logs), outcomes),
     ];

@@ -8,6 +8,8 @@ import { compareWithApache } from './compare.mjs';
 const DIRECTORY = 'test/oracle/production/apache';
 const names = readdirSync(DIRECTORY);
 
+test('twenty clusters are recorded', () => expect(names).toHaveLength(20));
+
 test.for(names)("the outcomes, times and incidents are Apache's: %s", async (name) => {
   const recorded = JSON.parse(gunzipSync(readFileSync(join(DIRECTORY, name))));
   expect((await compareWithApache(Number.parseInt(name, 10), recorded)).differences).toEqual([]);
