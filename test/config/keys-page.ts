@@ -79,8 +79,8 @@ shows them. Suffixes are tried from left to right, and any other suffix has no e
 | set | A comma-separated list, in which repeated items count once |
 | untrimmed | Text that Hadoop takes with the white space around it |
 
-halab keeps that white space too, except in ZooKeeper's quorum, ACLs and credentials, a JournalNode's addresses and directory,
-and the topology script and table.
+halab keeps that white space too, except in ZooKeeper's quorum, ACLs and credentials, a JournalNode's addresses and
+directory, and the topology script and table.
 
 To fence another NameNode or call its ZKFC, a ZKFC looks for \`dfs.ha.fencing.methods\` and \`dfs.ha.zkfc.port\` under
 \`.NS.OTHER\`, \`.NS\`, \`.NS.OWN\` and then the plain key. \`hdfs haadmin\` skips the third.
