@@ -1,5 +1,5 @@
 /** Runs on one lab take turns, and a run that is killed blocks nothing. */
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,17 +14,17 @@ afterAll(() => lab.end());
 
 const opened = (): ReturnType<typeof openLab> => openLab({ dir: lab.dir, name: undefined });
 
+const outputs = new Map<ChildProcess, string>();
+
 /** Starts a command, and resolves once it has printed `text`. */
 function started(program: string, words: readonly string[], text: string): Promise<ChildProcess> {
-  const child = spawn(join(root, program), [...words, '--dir', lab.dir], { stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = spawn(join(root, program), [...words, '--dir', lab.dir], { stdio: ['ignore', 'pipe', 'pipe'] });
   onTestFinished(() => void child.kill('SIGKILL'));
-  let printed = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (chunk) => outputs.set(child, `${outputs.get(child) ?? ''}${chunk}`));
   return new Promise((resolve, reject) => {
-    child.stderr.on('data', (chunk) => {
-      printed += chunk;
-      if (printed.includes(text)) resolve(child);
-    });
-    child.once('close', () => reject(new Error(`${program} ended without "${text}":\n${printed}`)));
+    child.stderr.on('data', () => outputs.get(child)?.includes(text) && resolve(child));
+    child.once('close', () => reject(new Error(`${program} ended without "${text}":\n${outputs.get(child)}`)));
   });
 }
 
@@ -49,9 +49,19 @@ test('kill-active, its script and a drill wait for a run, and then all pass', as
     code: 1,
     err: expect.stringContaining(`process ${process.pid} is running kill-active`),
   });
-  const exits = Promise.all(children.map(async (child) => (await once(child, 'exit'))[0]));
+  const exits = Promise.all(children.map(async (child) => (await once(child, 'close'))[0]));
   await lock.release();
-  expect(await exits).toEqual([0, 0, 0]);
+  expect(await exits, children.map((child) => outputs.get(child)).join('\n')).toEqual([0, 0, 0]);
+});
+
+test('`halab up` in a lab shell waits for a run too', async () => {
+  const lock = await takeRunLock(opened(), 'kill-active');
+  onTestFinished(lock.release);
+  const command = ['shell', 'm1', '--dir', lab.dir, '--', join(root, 'lab/bin/halab'), 'up', '--timeout', '100ms'];
+  expect(spawnSync(join(root, 'lab/bin/halab'), command, { encoding: 'utf8' })).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining(`process ${process.pid} is running kill-active`),
+  });
 });
 
 test('kill-active holds the lock during its round, and not after it has been killed', async () => {

@@ -43,9 +43,10 @@ export function isAlive(pid: number, startTicks: string | undefined): boolean {
 export async function takeLock(at: string, shown: string, purpose?: string): Promise<{ release(): Promise<void> }> {
   const path = join(realpathSync(dirname(at)), basename(at));
   const own = `${path}.${process.pid}.${++counter}`;
-  // Releases up to 0.5 read the pid and the start time, and write no third word.
-  const lines = [`${process.pid}@${hostname()} ${processStartTicks(process.pid) ?? '-'} open`, purpose];
   const fd = openSync(own, 'w');
+  const file = fstatSync(fd, { bigint: true });
+  // Releases up to 0.5 read the pid and the start time, and write no third word.
+  const lines = [`${process.pid}@${hostname()} ${processStartTicks(process.pid) ?? '-'} open ${file.ino}`, purpose];
   try {
     writeFileSync(fd, `${lines.join('\n').trimEnd()}\n`);
     acquire(own, path, shown);
@@ -55,7 +56,6 @@ export async function takeLock(at: string, shown: string, purpose?: string): Pro
   } finally {
     rmSync(own, { force: true });
   }
-  const file = fstatSync(fd, { bigint: true });
   const release = (): void => {
     if (!held.delete(file)) return;
     // The directory may have been replaced, and the new one locked.
@@ -119,7 +119,9 @@ function holderOf(line: string, file: FileIdentity & { readonly uid: bigint }): 
   if (digits === undefined) return undefined;
   const pid = Number(digits);
   if (pid === process.pid) return [...held.keys()].some((each) => isSameFile(each, file)) ? pid : undefined;
-  const isOpen = hasFileOpen(pid, file);
+  // Where the open files are hidden, only the recorded inode identifies a copy.
+  const isCopy = (/ open (\d+)$/.exec(line)?.[1] ?? `${file.ino}`) !== `${file.ino}`;
+  const isOpen = hasFileOpen(pid, file) ?? (isCopy ? false : undefined);
   // Releases up to 0.5 close the file, so only their start time identifies them.
   const isOlder = rest === '' && startTicks !== undefined && startTicks === processStartTicks(pid);
   const isUnknown = isOpen === undefined && (isOwnProcess(pid) || Number(file.uid) !== process.getuid?.());

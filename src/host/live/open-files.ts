@@ -8,6 +8,8 @@ export type FileIdentity = Pick<BigIntStats, 'dev' | 'ino'>;
 /** In a lab's shell, `lsof` on the PATH is the lab's substitute. */
 const LSOF = ['/usr/sbin/lsof', '/usr/bin/lsof', '/usr/local/sbin/lsof'];
 
+const UNLESS_CLOSED = { bigint: true, throwIfNoEntry: false } as const;
+
 export const isSameFile = (a: FileIdentity, b: FileIdentity | undefined): boolean =>
   a.ino === b?.ino && a.dev === b.dev;
 
@@ -20,7 +22,7 @@ export function identityAt(path: string): FileIdentity | undefined {
   }
 }
 
-/** Undefined if the system does not show the files of this process, as for one of another user. */
+/** Undefined if the system does not show the files of this process, as to another user or a confined shell. */
 export function hasFileOpen(pid: number, file: FileIdentity): boolean | undefined {
   try {
     process.kill(pid, 0);
@@ -35,7 +37,8 @@ function fromProc(pid: number, file: FileIdentity): boolean | undefined {
     const fds = readdirSync(`/proc/${pid}/fd`);
     // The main thread has exited, but others may still be writing.
     if (fds.length === 0) return undefined;
-    return fds.some((fd) => isSameFile(file, identityAt(`/proc/${pid}/fd/${fd}`)));
+    // Landlock lists the descriptors, but refuses to follow them.
+    return fds.some((fd) => isSameFile(file, statSync(`/proc/${pid}/fd/${fd}`, UNLESS_CLOSED)));
   } catch (error) {
     return systemCode(error) === 'ENOENT' ? false : undefined;
   }

@@ -4,7 +4,9 @@ import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text as textOf } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
+import { LANDLOCK_ABI, landlockAbi } from '../../../src/host/live/landlock.js';
 import { takeLock } from '../../../src/host/live/lock-file.js';
 
 const MODULE = JSON.stringify(new URL('../../../dist/host/live/lock-file.js', import.meta.url));
@@ -65,6 +67,36 @@ test.each(['PID@host', 'PID@host \n', 'PID@host 1\n', 'PID@host - open\n', '0@ho
     onTestFinished(() => void child.kill());
     writeFileSync(lockIn(dir), text.replace('PID', child.pid));
     expect(await holderOf(dir)).toBeUndefined();
+  },
+);
+
+const LANDLOCK = JSON.stringify(new URL('../../../dist/host/live/landlock.js', import.meta.url));
+
+/** As `holderOf`, in a confined process, from which the kernel hides the open files of the others. */
+async function confinedHolderOf(dir) {
+  const code = `
+    const { takeLock } = await import(${MODULE});
+    (await import(${LANDLOCK})).restrictSelf(${landlockAbi()}, { paths: [${JSON.stringify(dir)}] });
+    process.stdout.write(await takeLock(path, 'lock').then(() => 'nobody', (error) => String(error.data.pid)));
+    process.exit(0);`;
+  return textOf(start(code, dir).stdout);
+}
+
+test.runIf(landlockAbi() >= LANDLOCK_ABI.renames).each(Object.entries(HOLDERS))(
+  'a confined process respects the lock of a daemon of %s until that has ended',
+  async (name, code) => {
+    const dir = newDirectory();
+    const child = start(code, dir);
+    await once(child.stdout, 'data');
+    expect(await confinedHolderOf(dir)).toBe(String(child.pid));
+
+    // Only halab's own file shows that it is a copy.
+    cpSync(dir, `${dir}.copy`, { recursive: true });
+    expect(await confinedHolderOf(`${dir}.copy`)).toBe(name === 'halab' ? 'nobody' : String(child.pid));
+
+    child.kill('SIGKILL');
+    await once(child, 'exit');
+    expect(await confinedHolderOf(dir)).toBe('nobody');
   },
 );
 
