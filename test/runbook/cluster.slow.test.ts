@@ -131,6 +131,17 @@ test.for([
   expect(look('unblock-fencing', 'ACTIVE_ID=nn1').values.FENCING_METHODS).toBe(used);
 });
 
+test.for([
+  [['nn1', 'nn2'], 'true', 'it is set for nn1 on m1'],
+  [['nn1'], 'unknown', 'it is not set for nn2 on m2'],
+])('with fencing methods only for %j, that fencing is configured is %s', async ([ids, result, evidence]) => {
+  const own = ids.map((id) => [`${METHODS}.hdfs-cluster.${id}`, 'sshfence']);
+  const look = await after([], { files: Object.fromEntries([[METHODS, ''], ...own]) });
+  expect(look('enable-automatic-failover').preconditions).toContainEqual(
+    expect.objectContaining({ result, evidence: expect.stringContaining(evidence) }),
+  );
+});
+
 test('white space in a list of JournalNodes hides none of them', async () => {
   const files = {
     'dfs.nameservices': 'hdfs-cluster,b',
