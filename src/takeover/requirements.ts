@@ -157,5 +157,5 @@ export function requirementsIn<R extends Role, O extends Obstacle>(world: World<
   });
 
   const steps = { release, election, fencing, promotion, service };
-  return { takeover, ...steps, standby, running, ensemble, session, journal, journalOf, blocks };
+  return { takeover, ...steps, standby, running, ensemble, ledBy, session, journal, journalOf, blocks };
 }

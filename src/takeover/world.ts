@@ -109,7 +109,7 @@ type Step = 'release' | 'election' | 'fencing' | 'promotion' | 'service';
 /** The whole tree, and its parts by role. requirements.ts describes them. */
 export interface Requirements<R extends Role, O extends Obstacle>
   extends Readonly<
-    Record<Step | 'standby' | 'running' | 'session' | 'journalOf' | 'blocks', (role: R) => Requirement<O>>
+    Record<Step | 'standby' | 'running' | 'ledBy' | 'session' | 'journalOf' | 'blocks', (role: R) => Requirement<O>>
   > {
   takeover(goal: 'active' | 'serving'): Requirement<O>;
   ensemble(): Requirement<O>;
