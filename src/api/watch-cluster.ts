@@ -1,6 +1,6 @@
 /** Opens a read-only watcher of a real cluster, and polls it for a readiness verdict. */
 import { controllerOf, type ClusterMap } from '../base/cluster-map.js';
-import { rolesOf } from '../observe/cluster-state.js';
+import { rolesOf, type RoleState } from '../observe/cluster-state.js';
 import { CACHE_LIMIT_MS } from '../observe/watch/health-checks.js';
 import { userName } from '../cluster/plan/surroundings.js';
 import { discover, type Start } from '../observe/watch/discovery.js';
@@ -10,12 +10,14 @@ import { sleep } from '../host/host.js';
 import { createLiveHost } from '../host/live/index.js';
 import { assessReadiness } from '../readiness/assess.js';
 import { nextReadLimitMs } from '../readiness/tailing.js';
-import { qualifyingLinks } from '../readiness/text.js';
+import { decidingLinks } from '../readiness/text.js';
 import { labAt } from './watched-lab.js';
 
 export const CLUSTER_POLL_MS = 1500;
 /** How long to wait for a late heartbeat, or for the health checks of a ZKFC that does not answer to stop. */
 const DOUBT_LIMIT_MS = 35_000;
+/** A read shows in Hadoop's metrics when their cache expires, after 10 s by default. */
+const READ_SHOWN_MS = 12_000;
 
 /** Reads the configuration in `dir` and connects to nothing yet. Throws as `readWatchTarget` does. */
 export function watchCluster(dir: string, env: NodeJS.ProcessEnv, nameservice?: string): ClusterWatcher {
@@ -52,30 +54,40 @@ export async function sampleCluster(
   return status;
 }
 
-/** Polls on until each standby's next read from the JournalNodes, unless the verdict does not depend on it. */
-export async function awaitTailing(
-  watcher: ClusterWatcher,
-  timeoutMs: number,
-  sampled: WatchedStatus,
-  onWait: (limitMs: number) => void,
-): Promise<WatchedStatus> {
+export interface EvidenceWait {
+  readonly timeoutMs: number;
+  /** Wait until a read that hangs has timed out, and not only for one tail period. */
+  readonly isStrict?: boolean | undefined;
+  readonly onSampling?: () => void;
+  readonly onTailing?: (leftMs: number) => void;
+}
+
+/**
+ * Samples the cluster, and polls on until each standby has read from the JournalNodes, or the verdict no longer
+ * depends on that. Waiting reveals no other link. The limit counts from the first poll, which is the baseline.
+ */
+export async function awaitEvidence(watcher: ClusterWatcher, wait: EvidenceWait): Promise<WatchedStatus> {
+  const { timeoutMs, isStrict, onSampling, onTailing } = wait;
   const { clock, target } = watcher;
-  const limitMs = Math.max(
-    ...rolesOf(sampled)
-      .filter(({ tailing }) => tailing)
-      .map(nextReadLimitMs),
-  );
-  const deadlineMs = clock.nowMs() + limitMs;
-  const isUnseen = (status: WatchedStatus): boolean =>
-    qualifyingLinks(assessReadiness(target.map, status)).some(({ id }) => id === 'journal-quorum');
-  let status = sampled;
-  if (isUnseen(status)) onWait(limitMs);
-  while (isUnseen(status) && clock.nowMs() < deadlineMs) {
+  let startMs = clock.nowMs();
+  let status = await sampleCluster(watcher, timeoutMs, () => {
+    startMs = clock.nowMs();
+    onSampling?.();
+  });
+  const isUnseen = (): boolean =>
+    decidingLinks(assessReadiness(target.map, status)).some(({ id }) => id === 'journal-quorum');
+  const standbys = rolesOf(status).filter(({ tailing }) => tailing);
+  const deadlineMs = startMs + Math.max(...standbys.map(isStrict === true ? nextReadLimitMs : oneReadMs));
+  const mayReveal = (): boolean => clock.nowMs() < deadlineMs && isUnseen();
+  if (mayReveal()) onTailing?.(deadlineMs - clock.nowMs());
+  while (mayReveal()) {
     await sleep(clock, CLUSTER_POLL_MS);
     status = await sampleCluster(watcher, timeoutMs, () => {});
   }
   return status;
 }
+
+const oneReadMs = ({ config }: RoleState): number => (config?.namenode?.tailPeriodMs ?? 0) + READ_SHOWN_MS;
 
 function needsSample(map: ClusterMap, status: WatchedStatus, waitedMs: number): boolean {
   const roles = rolesOf(status);

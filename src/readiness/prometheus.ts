@@ -1,6 +1,7 @@
 /** A readiness verdict in Prometheus's text format. Labels hold only names and ids, so the set of series is bounded. */
 import { rolesOf, type ClusterState } from '../observe/cluster-state.js';
 import type { Readiness, ReadinessVerdict } from './readiness.js';
+import { decidingLinks } from './text.js';
 
 type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
 
@@ -37,6 +38,11 @@ export function prometheusText(cluster: string, state: ClusterState, readiness: 
       'readiness_unverified',
       'Number of conditions with this id that could be neither confirmed nor ruled out.',
       readiness.unverified.map(({ nameservice, id, decisive }) => [{ nameservice, id, decisive: String(decisive) }, 1]),
+    ),
+    ...gauge(
+      'readiness_unseen_links',
+      'The links that were not seen. Present only if nothing else makes the verdict unknown.',
+      decidingLinks(readiness).map(({ nameservice, id, link = '' }) => [{ nameservice, id, link }, 1]),
     ),
     ...gauge(
       'role_up',

@@ -6,10 +6,10 @@ import type { Readiness, Unverified } from './readiness.js';
 export const readinessLine = (readiness: Readiness, width = 68): string => headlineOf(readiness, width).line;
 
 /** The line, and the summaries that it states. */
-export function headlineOf(
-  { verdict, findings, unverified, successors }: Readiness,
-  width: number,
-): { readonly line: string; readonly stated: readonly string[] } {
+type Headline = { readonly line: string; readonly stated: readonly string[] };
+
+export function headlineOf(readiness: Readiness, width: number): Headline {
+  const { verdict, findings, unverified, successors } = readiness;
   if (verdict === 'ready') return { line: `ready: ${successors.join(', ')} can take over`, stated: [] };
   // An active NameNode that rejects writes can be ranked above the reasons for the verdict.
   const groups = groupFindings(findings).filter(
@@ -18,7 +18,7 @@ export function headlineOf(
   const explained = groups.filter((group) => isExplainedBy(groups[0], group));
   const reasons =
     verdict === 'unknown'
-      ? unverified.filter(({ decisive }) => decisive)
+      ? [...unverified.filter(({ decisive, link }) => decisive && !link), ...decidingLinks(readiness)]
       : groups.filter((group) => !explained.includes(group));
   const summaries = [...new Set(reasons.map(({ summary }) => summary))];
   const lineOf = (count: number): string =>
@@ -29,23 +29,20 @@ export function headlineOf(
   return { line: lineOf(count), stated: [...summaries.slice(0, count), ...explained.map(({ summary }) => summary)] };
 }
 
-/** The links that qualify the verdict. They add nothing to one that is already `not-ready` or `unknown`. */
-export function qualifyingLinks({ verdict, unverified }: Readiness): readonly Unverified[] {
-  const isDecided = verdict === 'not-ready' || unverified.some(({ decisive, link }) => decisive && !link);
-  return isDecided ? [] : unverified.filter(({ link }) => link);
+/** The unseen links, if they alone make the verdict `unknown`. */
+export function decidingLinks({ verdict, unverified }: Readiness): readonly Unverified[] {
+  const reasons = verdict === 'unknown' ? unverified.filter(({ decisive }) => decisive) : [];
+  return reasons.every(({ link }) => link) ? reasons : [];
 }
 
 export const revealLines = (readiness: Readiness): readonly string[] => [
-  ...new Set(qualifyingLinks(readiness).flatMap(({ reveal }) => reveal ?? [])),
+  ...new Set(decidingLinks(readiness).flatMap(({ reveal }) => reveal ?? [])),
 ];
 
 /** The same for a real cluster. It names every link that was not seen, even if the line then exceeds `width`. */
 export function watchedLine(readiness: Readiness, width = 68): string {
-  const links = qualifyingLinks(readiness).map(({ link }) => link);
-  const line = readinessLine({ ...readiness, unverified: readiness.unverified.filter(({ link }) => !link) }, width);
-  if (links.length === 0) return line;
-  const caveat = `not seen: ${links.join(', ')}`;
-  const isBare =
-    readiness.verdict === 'unknown' || (readiness.verdict === 'ready' && line.length + caveat.length + 2 > width);
-  return `${isBare ? readiness.verdict : line}; ${caveat}`;
+  const links = decidingLinks(readiness).map(({ link }) => link);
+  if (links.length === 0) return readinessLine(readiness, width);
+  const atBest = `, at best ${readinessLine({ ...readiness, verdict: 'at-risk' }, width)}`;
+  return `unknown${readiness.findings.length > 0 ? atBest : ''}; not seen: ${links.join(', ')}`;
 }

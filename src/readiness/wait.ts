@@ -21,7 +21,7 @@ export interface ReadinessWait {
   readonly until?: (readiness: Readiness) => boolean;
   /** Called before waiting, and again whenever the reason for waiting changes. */
   readonly onChange?: ((readiness: Readiness) => void) | undefined;
-  /** A link that was not seen makes the verdict `unknown`. */
+  /** A link that cannot be seen from outside also makes the verdict `unknown`. */
   readonly isStrict?: boolean | undefined;
   readonly pollMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;

@@ -12,7 +12,9 @@ import { Wiretap } from './wiretap.js';
 
 const halab = join(root, 'lab/bin/halab');
 const conf = mkdtempSync(join(tmpdir(), 'watch-'));
-const cluster = new ApacheCluster({ settings: { 'ha.zookeeper.session-timeout.ms': '40000' } });
+const cluster = new ApacheCluster({
+  settings: { 'ha.zookeeper.session-timeout.ms': '40000', 'dfs.ha.tail-edits.period': '2s' },
+});
 const wiretap = new Wiretap();
 const tmux = new Tmux(conf);
 const proxy = (host: number) => cluster.address(100 + host);

@@ -92,10 +92,10 @@ async function cellsOf(row, isSecure) {
   const settings = Object.fromEntries(loadConfiguration(lab.confDir).settings());
   const env = { KRB5_CONFIG: lab.env.KRB5_CONFIG, KRB5CCNAME: lab.env.KRB5CCNAME, NO_COLOR: '1' };
   const cells = await Promise.all(
-    COLUMNS.filter((column) => Boolean(column.isSecure) === isSecure).map(async ({ name, files, zoo }) => {
+    COLUMNS.filter((column) => Boolean(column.isSecure) === isSecure).map(async ({ name, files, zoo, hides }) => {
       const dir = siteDirectory(files?.(settings, `${address}:${port}`) ?? settings, zoo);
       const { stdout } = await halab(['check', '--cluster', dir], { env });
-      return { name, line: stdout.split('\n')[0] };
+      return { name, hides, line: stdout.split('\n')[0] };
     }),
   );
 
@@ -109,7 +109,11 @@ async function cellsOf(row, isSecure) {
     if (!works) await sleep(10_000);
   }
   for (const { name, line } of cells) console.log(`| ${row.name} | ${name} | ${line} | ${works ? 'works' : 'fails'} |`);
-  return cells.map(({ name, line }) => ({ text: `${row.name}, ${name}: ${line}`, row, ...judge(row, line, works) }));
+  return cells.map(({ name, hides, line }) => ({
+    text: `${row.name}, ${name}: ${line}`,
+    row,
+    ...judge(row, hides, line, works),
+  }));
 }
 
 test('no verdict is wrong in any set-up, and four in five faults are named', async () => {

@@ -74,7 +74,7 @@ test('every command has a check', () => {
 
 test('a lab takes the place of the real cluster', async () => {
   await shell('export PATH="$PWD/lab/bin:$PATH"');
-  await prints(/READY/)('halab up && halab conf cluster && halab check --wait 60');
+  await prints(/READY/)('halab up --set dfs.ha.tail-edits.period=1s && halab conf cluster && halab check --wait 60');
 });
 
 test.each(Object.entries({ ...IN_TABLE, ...IN_TEXT }))('%s', (command, check) => check(command));

@@ -37,7 +37,7 @@ test.for([[[]], [['--one-address']]])(
     const unrecognized = { host: createLiveHost({ id: 'watcher' }), user: 'visitor', timeoutMs: LONG_MS };
     await expect(discover(startOf(url, {}), unrecognized)).rejects.toThrow('so m1 is not contacted');
 
-    const { code, out, err } = await halab('check', '--cluster', url, '--strict', '--wait', '60');
+    const { code, out, err } = await halab('check', '--cluster', url, '--wait', '60');
     expect([code, out.trim()]).toEqual([0, 'READY: nn2 can take over']);
     expect(err).toContain(`* discovered in ${url}/conf`);
   },

@@ -176,6 +176,7 @@ test("the fencing methods come from the files if the NameNode's /conf has none",
   }));
 
 const NO_ADMIN = 'admin.enableServer=false';
+const SSH_RISK = 'at risk: sshfence needs m1 to be up';
 
 test.for([
   [[], {}, undefined, 'ready: nn2 can take over'],
@@ -183,7 +184,7 @@ test.for([
   [[], { settings: { 'dfs.ha.tail-edits.in-progress': 'true' } }, undefined, 'ready: nn2 can take over'],
   [[65_000], {}, undefined, 'ready: nn2 can take over'],
   [[], {}, NO_ADMIN, 'unknown; not seen: zkfc2 to ZooKeeper'],
-  [[], fencing('sshfence'), undefined, 'unknown; not seen: fencing by zkfc2'],
+  [[], fencing('sshfence'), undefined, `unknown, at best ${SSH_RISK}; not seen: fencing by zkfc2`],
   [[cut('nn2', 'jn1 jn2')], {}, undefined, 'not ready: nn2 gets no answer from the JournalNodes'],
   [[cut('nn2', 'dn1 dn2 dn3')], {}, undefined, 'not ready: nn2 gets heartbeats from too few DataNodes'],
   [[cut('zkfc3', 'zk1 zk2 zk3'), 15_000], { nameNodes: 3 }, undefined, 'at risk: zkfc3 is not in the election'],
@@ -197,9 +198,47 @@ test.for([
 test("without wchp and the AdminServer, a standby ZKFC's session is named as not seen", () =>
   after([], {}, async ({ arena }) => {
     const readiness = await checkFromOutside(arena, {}, { zoo: NO_ADMIN });
-    expect(watchedLine(readiness, 80)).toMatch(/^ready: nn2 can take over; not seen: zkfc2 to ZooKeeper/);
-    expect(revealLines(readiness)[0]).toMatch(/AdminServer.*wchs and wchp/);
+    expect(watchedLine(readiness, 80)).toBe('unknown; not seen: zkfc2 to ZooKeeper');
+    expect(revealLines(readiness)).toEqual([expect.stringMatching(/AdminServer.*zk1, zk2, zk3.*wchs and wchp/)]);
   }));
+
+/** The verdict and the seconds that it took, for a check that begins after `pauseMs`. */
+async function timedCheck({ arena, pass }, pauseMs, options?) {
+  await pass(pauseMs);
+  const startMs = arena.clock.nowMs();
+  const line = watchedLine(await checkFromOutside(arena, {}, options));
+  return { line, seconds: (arena.clock.nowMs() - startMs) / 1000 };
+}
+
+test.for([10, 60])('with a metrics cache of %i s, one tail period shows that a healthy cluster is ready', (seconds) =>
+  after([], {}, async (context) => {
+    using _cache = cacheMetrics(context.arena, seconds * 1000);
+    for (const pauseMs of [0, 500, 7000, 25_000, 49_000, 58_000]) {
+      const { line, seconds } = await timedCheck(context, pauseMs);
+      expect([line, seconds < 75]).toEqual(['ready: nn2 can take over', true]);
+    }
+  }),
+);
+
+test.for([0, 20_000, 40_000, 55_000])('a standby that loses the JournalNodes after %i ms is never ready', (atMs) =>
+  after([atMs, cut('nn2', 'jn1 jn2 jn3')], {}, async (context) => {
+    using _cache = cacheMetrics(context.arena, 10_000);
+    const { line, seconds } = await timedCheck(context, 0);
+    expect(line).toMatch(/^(unknown; not seen: nn2 to|not ready: nn2 gets no answer from the) JournalNodes$/);
+    expect(seconds).toBeLessThan(75);
+  }),
+);
+
+test.for([
+  ['the link is seen', [], '2s', undefined, 'ready: nn2 can take over'],
+  ['a finding decides', ['kill zkfc2'], '60s', undefined, 'not ready: zkfc2 is down'],
+  ['waiting reveals nothing more', [], '2s', NO_ADMIN, 'unknown; not seen: zkfc2 to ZooKeeper'],
+])('the check returns as soon as %s', ([, steps, period, zoo, expected]) =>
+  after(steps, { settings: { 'dfs.ha.tail-edits.period': period } }, async (context) => {
+    const { line, seconds } = await timedCheck(context, 0, { zoo });
+    expect([line, seconds < 6]).toEqual([expected, true]);
+  }),
+);
 
 test.for([
   [10, 'ready: nn2 can take over'],
@@ -253,8 +292,13 @@ test('one slow answer of both NameNodes does not end the check', () =>
 
 test('whichever server a single ZooKeeper address leads to, a healthy cluster has no finding', () =>
   after([], {}, async ({ arena }) => {
-    for (const host of ['m1', 'm2', 'm3'])
-      expect((await checkFromOutside(arena, { 'ha.zookeeper.quorum': host })).verdict).toBe('ready');
+    for (const host of ['m1', 'm2', 'm3']) {
+      const readiness = await checkFromOutside(arena, { 'ha.zookeeper.quorum': host });
+      expect(readiness.findings).toEqual([]);
+      expect([watchedLine(readiness), ...revealLines(readiness)].join('\n')).toMatch(
+        /^ready: nn2 can take over$|^unknown; not seen: zkfc2 to ZooKeeper\nList every ZooKeeper server/,
+      );
+    }
   }));
 
 test("either NameNode's web address leads to the whole cluster", () =>

@@ -3,7 +3,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import { awaitTailing, sampleCluster } from '../../src/api/watch-cluster.js';
+import { awaitEvidence } from '../../src/api/watch-cluster.js';
 import { xmlText } from '../../src/base/xml-text.js';
 import { HostLists } from '../../src/namenode/blocks/host-lists.js';
 import { discover, startOf } from '../../src/observe/watch/discovery.js';
@@ -41,9 +41,8 @@ export async function checkAt(arena, cluster, isStrict = false) {
   const target = await discover(startOf(cluster, {}), { host, user: 'visitor', timeoutMs: 5000, labAt });
   const watcher = new ClusterWatcher(target, host, 'visitor');
   try {
-    const status = await sampleCluster(watcher, 5000, () => {});
-    if (!isStrict) return assessReadiness(target.map, status);
-    return strictly(assessReadiness(target.map, await awaitTailing(watcher, 5000, status, () => {})));
+    const readiness = assessReadiness(target.map, await awaitEvidence(watcher, { timeoutMs: 5000, isStrict }));
+    return isStrict ? strictly(readiness) : readiness;
   } finally {
     await watcher.close();
   }

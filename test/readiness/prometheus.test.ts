@@ -46,5 +46,5 @@ test('every verdict and HA state has a series, so that an alert can wait for 0 o
     'halab_namenode_state{role="nn1",state="observer"} 0',
     'halab_check_timestamp_seconds{cluster="c"} 1.5',
   ]);
-  expect(text.match(/^# HELP (halab_\w+) \S.*\n# TYPE \1 gauge$/gm)).toHaveLength(6);
+  expect(text.match(/^# HELP (halab_\w+) \S.*\n# TYPE \1 gauge$/gm)).toHaveLength(7);
 });

@@ -1,6 +1,6 @@
 /** `halab check --cluster CONFDIR` */
 import { clusterBugs } from '../../api/cluster-bugs.js';
-import { CLUSTER_POLL_MS, awaitTailing, discoverCluster, sampleCluster } from '../../api/watch-cluster.js';
+import { CLUSTER_POLL_MS, awaitEvidence, discoverCluster, sampleCluster } from '../../api/watch-cluster.js';
 import type { ClusterMap } from '../../base/cluster-map.js';
 import { durationText } from '../../base/duration.js';
 import { LabError } from '../../base/errors.js';
@@ -44,8 +44,13 @@ function checkedCluster(options: CheckOptions & ClusterOptions): Checked {
   const nameservice = options.ns ?? '';
   const name = options.ns ?? start.files.dir;
   const unknown = { name, nameservice, journal: '', automaticFailover: false, electionZnode: '', hosts: [] };
-  const onTailing = (limitMs: number): void =>
-    notice(`Waiting up to ${durationText(limitMs)} for the standby's next read from the JournalNodes.`);
+  const onSampling = (): void => notice(SAMPLING_NOTICE);
+  const onTailing = (leftMs: number): void =>
+    notice(
+      `Waiting up to ${durationText(leftMs, 0)} to see whether the standby reaches the JournalNodes. ` +
+        'It reads from them once in each dfs.ha.tail-edits.period.',
+    );
+  let hasWaited = false;
   let watcher: ClusterWatcher | undefined;
   return {
     get map(): ClusterMap {
@@ -61,8 +66,10 @@ function checkedCluster(options: CheckOptions & ClusterOptions): Checked {
         const service = { nameservice, active: undefined, lockHolder: undefined, breadcrumb: undefined };
         return { ...service, hosts: [], observedAtMs: clock.wallMs(), isWatched: true, undiscovered: error.message };
       }
-      const status = await sampleCluster(watcher, timeoutMs, () => notice(SAMPLING_NOTICE));
-      return options.strict === true ? awaitTailing(watcher, timeoutMs, status, onTailing) : status;
+      // Any further time is that of --wait.
+      if (hasWaited) return sampleCluster(watcher, timeoutMs, onSampling);
+      hasWaited = true;
+      return awaitEvidence(watcher, { timeoutMs, isStrict: options.strict, onSampling, onTailing });
     },
     knownBugs: async () => (watcher ? clusterBugs(watcher.target, await watcher.identify(timeoutMs)) : []),
     close: async () => watcher?.close(),

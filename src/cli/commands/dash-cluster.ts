@@ -11,7 +11,6 @@ import { readinessOf } from '../../dashboard/readiness.js';
 import { recordCluster } from '../../dashboard/sources/cluster-recording.js';
 import { ClusterSource } from '../../dashboard/sources/cluster.js';
 import { rowText } from '../../dashboard/text.js';
-import { watchedLine } from '../../readiness/text.js';
 import type { Entry } from '../../recorder/entry.js';
 import { notice, print } from '../../tools/shared/terminal.js';
 import { untilInterrupted } from '../interrupt.js';
@@ -22,6 +21,7 @@ import {
   UNTIL_VERDICT,
   clusterText,
   openWatcher,
+  verdictLines,
   verdictText,
   type ClusterOptions,
 } from './status-cluster.js';
@@ -62,9 +62,9 @@ async function follow(
   let verdict = '';
   const printVerdict = (): void => {
     const scene = source.scene('Overview');
-    const line = watchedLine(readinessOf(scene));
-    if (line !== verdict) print(rowText(`${clockText(scene.nowMs)} Failover ${line}`));
-    verdict = line;
+    const lines = verdictLines(readinessOf(scene));
+    if (lines.join() !== verdict) for (const line of lines) print(rowText(`${clockText(scene.nowMs)} ${line}`));
+    verdict = lines.join();
   };
   source.onPoll = (entries, history): void => {
     recording?.add(entries, history);

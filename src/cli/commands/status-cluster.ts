@@ -81,8 +81,12 @@ export function announced(watcher: ClusterWatcher, howOften: string): ClusterWat
   return watcher;
 }
 
-export const verdictText = (readiness: Readiness): string =>
-  [`\nFailover ${watchedLine(readiness)}`, ...revealLines(readiness).map((text) => `To see it: ${text}`)].join('\n');
+export const verdictLines = (readiness: Readiness): readonly string[] => [
+  `Failover ${watchedLine(readiness)}`,
+  ...revealLines(readiness).map((text) => `To see it: ${text}`),
+];
+
+export const verdictText = (readiness: Readiness): string => ['', ...verdictLines(readiness)].join('\n');
 
 const endpointTable = (endpoints: readonly EndpointStatus[]): string =>
   table(

@@ -36,10 +36,7 @@ export function addStatusCommands(halab: HalabCommand, real?: Record<'status' | 
     .option('--timeout <ms>', TIMEOUT)
     .addOption(clusterOption())
     .option('--ns <nameservice>', 'Nameservice to check (default: all; with --cluster, that of fs.defaultFS)')
-    .option(
-      '--strict',
-      'With --cluster: wait for every link that a failover needs, and report unknown if one is not seen',
-    )
+    .option('--strict', 'With --cluster: wait longer for the links, and report unknown if fencing depends on sshfence')
     .option('--dry-run', DRY_RUN)
     .option('--verbose', 'Also print the consequences and remedies, and what was not verified')
     .addOption(new Option('--prometheus', "Print the result in Prometheus's text format").conflicts('json'))

@@ -26,18 +26,20 @@ function cellsOf(row, isSecure, cacheMs) {
     const settings = Object.fromEntries(arena.conf.settings());
     using _cache = cacheMetrics(arena, cacheMs);
     const cells = await Promise.all(
-      COLUMNS.filter((column) => Boolean(column.isSecure) === isSecure).map(async ({ name, files, zoo }) => ({
+      COLUMNS.filter((column) => Boolean(column.isSecure) === isSecure).map(async ({ name, files, zoo, hides }) => ({
         name,
+        hides,
         readiness: await checkAt(arena, siteDirectory(files?.(settings, `${host}:${port}`) ?? settings, zoo)),
       })),
     );
     const { active } = await arena.observe();
     if (active !== undefined) await arena.kill(await arena.resolve([active]));
     const works = (await timeToWrite(arena, TAKEOVER_MS)) < Infinity && (await hdfs('dfs -cat /stored-0')) === 'stored';
-    return cells.map(({ name, readiness }) => {
+    return cells.map(({ name, hides, readiness }) => {
       const line = watchedLine(readiness, 80);
       const advisesWaiting = readiness.findings.some(({ transient }) => transient);
-      return { text: `${row.name}, ${name}: ${line}`, row, works, advisesWaiting, ...judge(row, line, works) };
+      const text = `${row.name}, ${name}: ${line}`;
+      return { text, row, works, advisesWaiting, ...judge(row, hides, line, works) };
     });
   };
   return inCase(1, work, { shape: { ...DEFAULT_SHAPE, settings: isSecure ? CLOSED_ELECTION : {} } });

@@ -25,8 +25,7 @@ export const AGE_MS = 30_000;
 export const TAKEOVER_MS = 120_000;
 
 /**
- * A step is a fault, a verb with roles, or a dfsadmin option for nn2. `named` must match the verdict's reasons. Only
- * the row's own `link` qualifies a verdict that a failure follows.
+ * A step is a fault, a verb with roles, or a dfsadmin option for nn2. `named` must match the verdict's reasons.
  */
 export const ROWS = [
   { name: 'Healthy', steps: [] },
@@ -34,7 +33,6 @@ export const ROWS = [
     name: 'zkfc2 cut from ZooKeeper',
     steps: [cut('zkfc2', ZK)],
     named: /zkfc2 is not in the election/,
-    link: 'zkfc2 to ZooKeeper',
   },
   { name: 'zkfc2 cut from nn2', steps: [cut('zkfc2', 'nn2')], named: /zkfc2 is not checking the health of nn2/ },
   { name: 'zkfc2 cut from nn1', steps: [cut('zkfc2', 'nn1')], named: /zkfc2 cannot (reach|fence) nn1/ },
@@ -42,14 +40,12 @@ export const ROWS = [
     name: 'zkfc1 cut from ZooKeeper',
     steps: [cut('zkfc1', ZK)],
     named: /zkfc1 is not in the election/,
-    link: 'zkfc1 to ZooKeeper',
   },
   { name: 'zkfc1 cut from nn1', steps: [cut('zkfc1', 'nn1')], named: /zkfc1 is not checking the health of nn1/ },
   {
     name: 'nn2 cut from the JournalNodes',
     steps: [cut('nn2', JN)],
     named: /nn2 .*JournalNodes/,
-    link: 'nn2 to JournalNodes',
   },
   { name: 'The same, for 5 min', steps: [cut('nn2', JN)], ageMs: 300_000, named: /nn2 .*JournalNodes/ },
   { name: 'nn1 cut from jn3', steps: [cut('nn1', 'jn3')], named: /jn3/ },
@@ -83,33 +79,41 @@ export const ROWS = [
   }),
 ];
 
+const SESSION = 'zkfc2 to ZooKeeper';
+
 /** What a client needs to find the active NameNode, and its web addresses. */
 const CLIENT_KEY = /^(fs\.defaultFS|dfs\.(nameservices|ha\.namenodes|client\.|namenode\.(rpc|http)-address))/;
 
 /**
  * `files` derives the checker's settings from the cluster's, and `zoo` is a zoo.cfg beside them. It names a closed
  * port, so that the checker's connection is refused as it is without an AdminServer, and one cluster serves four
- * columns. `follower` is the address of a server that followed before the fault.
+ * columns. `follower` is the address of a server that followed before the fault. `hides` is a link that the set-up
+ * can hide, so that a healthy cluster is `unknown`.
  */
 export const COLUMNS = [
   { name: 'Defaults' },
-  { name: 'No AdminServer', zoo: 'admin.serverPort=8081\n' },
+  { name: 'No AdminServer', zoo: 'admin.serverPort=8081\n', hides: SESSION },
   {
     name: "Client's files",
     files: (all) => Object.fromEntries(Object.entries(all).filter(([key]) => CLIENT_KEY.test(key))),
   },
   { name: 'Kerberos and ACL', isSecure: true },
-  { name: 'One ZooKeeper address', files: (all, follower) => ({ ...all, 'ha.zookeeper.quorum': follower }) },
+  {
+    name: 'One ZooKeeper address',
+    files: (all, follower) => ({ ...all, 'ha.zookeeper.quorum': follower }),
+    hides: SESSION,
+  },
 ];
 
 /** `line` is the first line of the output. `works`: a file was read and written after the active was killed. */
-export function judge(row, line, works) {
+export function judge(row, hides, line, works) {
   const [reasons, unseen] = line.split(/[;,:] (?:links? )?not seen: /);
   const isReady = /^ready/i.test(line);
+  const isHidden = hides !== undefined && /^unknown$/i.test(reasons) && unseen === hides;
   return {
     isNamed: !isReady && row.named?.test(reasons) === true,
-    isFalseReady: /^(ready|at risk)/i.test(line) && !works && !unseen?.split(', ').includes(row.link),
-    isFalseAlarm: row.named === undefined ? !isReady : /^not ready/i.test(line) && works,
+    isFalseReady: /^(ready|at risk)/i.test(line) && !works,
+    isFalseAlarm: row.named === undefined ? !isReady && !isHidden : /^not ready/i.test(line) && works,
   };
 }
 

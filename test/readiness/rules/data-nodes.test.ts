@@ -15,6 +15,7 @@ const COPIED = refusal('datanodes-unregistered/copied');
 const counts = (id, live, dead = 0) => set(id, { dataNodeCounts: { live, dead } });
 const missed = (id, late, silent) => set(id, { missedHeartbeats: { late, silent } });
 const unusable = (id, retired, full) => set(id, { unusableDataNodes: { retired, full } });
+const UNSEEN = 'unknown: whether DataNodes reach nn2';
 const lacks = (more) => blocking('no-datanode', 'nn2', undefined, more);
 
 testVerdicts([
@@ -215,7 +216,7 @@ testVerdicts([
   ],
   // A DataNode that has died becomes stale at the two NameNodes a moment apart.
   [READY, [WATCHED, missed('nn2', 1, 1), missed('nn1', 1, 0)]],
-  [READY, [WATCHED, missed('namenode', 3, 0)]],
+  [UNSEEN, [WATCHED, missed('namenode', 3, 0)]],
   [
     'at risk: nn2 has fewer DataNodes in service than the active',
     [WATCHED, unusable('nn2', 1, 0)],
@@ -223,5 +224,5 @@ testVerdicts([
   ],
   [READY, [WATCHED, unusable('namenode', 1, 0)]],
   [READY, [WATCHED, unusable('nn2', 1, 0), set('nn1', { unusableDataNodes: undefined })]],
-  [READY, [WATCHED, set('namenode', { unusableDataNodes: undefined, missedHeartbeats: undefined })]],
+  [UNSEEN, [WATCHED, set('namenode', { unusableDataNodes: undefined, missedHeartbeats: undefined })]],
 ]);

@@ -60,7 +60,7 @@ testVerdicts([
     doubt('fencing'),
   ],
   ['unknown: the fencing methods of zkfc2 could not be read', [set('zkfc2', { config: undefined })], doubt('fencing')],
-  [READY, [WATCHED, set('zkfc2', { config: undefined })]],
+  ['unknown: whether zkfc2 can fence the active', [WATCHED, set('zkfc2', { config: undefined })]],
   [
     'unknown: the files and /conf disagree on the fencing methods of zkfc2',
     [WATCHED, set('zkfc2', { configSource: 'conflict' })],

@@ -39,6 +39,7 @@ const tailing = (sinceLoadMs, sinceListingMs, listingMs) =>
   set('nn2', { tailing: { sinceLoadMs, sinceListingMs, listingMs } });
 const STUCK = set('nn2', { txid: '10', sinceEditsMs: 245_001 });
 const NO_ANSWER = 'not ready: nn2 gets no answer from the JournalNodes';
+const UNSEEN = 'unknown: whether nn2 still reaches the JournalNodes';
 const UNANSWERED = blocking('journal-quorum', 'nn2', undefined, { nextStep: /firewall/ });
 const LAGGING = risk('standby-lag', 'nn2', undefined);
 const SHARED_EDITS = 'dfs.namenode.shared.edits.dir';
@@ -398,7 +399,7 @@ testVerdicts([
   [READY, [WATCHED, tailing(80_000, 80_000, 20_000)]],
   [NO_ANSWER, [WATCHED, tailing(80_001, 90_000, 20_000)], UNANSWERED],
   [NO_ANSWER, [WATCHED, tailing(2000, 1000, 20_000)], UNANSWERED],
-  [READY, [WATCHED, tailing(undefined, 1000, 19_999)]],
+  [UNSEEN, [WATCHED, tailing(undefined, 1000, 19_999)]],
   [NO_ANSWER, [WATCHED, tailing(undefined, 1000, 5000), STUCK], UNANSWERED],
   [
     'unknown: nn2 is not reading the edits on the JournalNodes',
@@ -406,8 +407,8 @@ testVerdicts([
     LAGGING,
     doubt('journal-quorum'),
   ],
-  [READY, [WATCHED, tailing(undefined, 1000, 5000), STUCK, set('nn2', { sinceEditsMs: 245_000 })]],
-  [READY, [WATCHED, tailing(undefined, 1000, 5000), STUCK, set('nn2', { txid: '20', lag: '1' })]],
+  [UNSEEN, [WATCHED, tailing(undefined, 1000, 5000), STUCK, set('nn2', { sinceEditsMs: 245_000 })]],
+  [UNSEEN, [WATCHED, tailing(undefined, 1000, 5000), STUCK, set('nn2', { txid: '20', lag: '1' })]],
   [
     NO_ANSWER,
     [WATCHED, tailing(undefined, 1000, 20_000), refusing('jn3')],

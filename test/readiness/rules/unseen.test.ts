@@ -1,9 +1,21 @@
 /** What a verdict admits that it has not verified. */
 import { expect, test } from 'vitest';
+import { prometheusText } from '../../../src/readiness/prometheus.js';
 import { revealLines, watchedLine } from '../../../src/readiness/text.js';
 import { strictly } from '../../../src/readiness/unseen-links.js';
-import { cluster, fencing, hanging, readinessAfter, refusing, set, shape, TRUE, WATCHED } from './states.js';
-import { defectsOf, READY } from './verdicts.js';
+import {
+  cluster,
+  fencing,
+  hanging,
+  readinessAfter,
+  refusing,
+  set,
+  shape,
+  stateAfter,
+  TRUE,
+  WATCHED,
+} from './states.js';
+import { defectsOf } from './verdicts.js';
 
 const SSH = { type: 'ssh', port: 22 };
 const UNLISTED = set('zkfc2', { inElection: undefined });
@@ -26,6 +38,7 @@ test.each([
   ['only a roll can show a read', [tailing(200_000, undefined, undefined)]],
   ['one DataNode is on time', [set('namenode', { missedHeartbeats: { late: 2, silent: 0 } })]],
   ['the standby does not answer', [hanging('nn2')]],
+  ['there is no DataNode', [set('namenode', { dataNodeCounts: { live: 0, dead: 0 }, missedHeartbeats: undefined })]],
 ])('no link is unseen if %s', (_, changes) => {
   const readiness = readinessAfter(WATCHED, changes);
   expect(readiness.unverified.filter(({ link }) => link)).toEqual([]);
@@ -33,7 +46,7 @@ test.each([
 });
 
 test.each([
-  ['the watches cannot be listed', [UNLISTED, set('zk1', { lockWatchers: [] })], SESSION, /AdminServer/],
+  ['the watches cannot be listed', [UNLISTED, set('zk1', { lockWatchers: [] })], SESSION, /of zk2, zk3\. Or/],
   ['a server is not watched', [UNLISTED, set('nn1', { quorumAddresses: 5 })], SESSION, /every ZooKeeper server/],
   [
     'a server has too many watches',
@@ -48,29 +61,37 @@ test.each([
     /log of zkfc2\.$/,
   ],
   ['the methods are not known', [set('zkfc2', { config: undefined })], FENCING, /dfs\.ha\.fencing\.methods/],
-  ['only sshfence can succeed', [fencing({ ...TRUE, succeeds: false }, SSH)], FENCING, /^On m2/],
   // The next read has succeeded or timed out after one more minute, the allowance, and the timeout of 20 s.
-  ['the last load is too old', [tailing(80_001, undefined, 5)], JOURNAL, /100 s for nn2/],
-  ['no roll has shown a read', [tailing(200_001, undefined, undefined)], JOURNAL, /3 min 40 s for nn2/],
+  ['the last load is too old', [tailing(80_001, undefined, 5)], JOURNAL, /--wait 100\..*nn2/],
+  ['no roll has shown a read', [tailing(200_001, undefined, undefined)], JOURNAL, /--wait 220\..*nn2/],
   [
     'only a minority has served the listing',
     [tailing(undefined, 1000, 5), read('jn1'), read('jn2', 80_001)],
     JOURNAL,
-    /--strict/,
+    /--wait/,
   ],
-  ['the listing was slow', [tailing(undefined, 1000, 5000), read('journalnode')], JOURNAL, /--strict/],
-  ['the listing is too old', [tailing(undefined, 80_001, 5), read('journalnode')], JOURNAL, /--strict/],
+  ['the listing was slow', [tailing(undefined, 1000, 5000), read('journalnode')], JOURNAL, /--wait/],
+  ['the listing is too old', [tailing(undefined, 80_001, 5), read('journalnode')], JOURNAL, /--wait/],
   ['the heartbeats cannot be read', [set('nn2', { missedHeartbeats: undefined })], HEARTBEATS, /nn2/],
   ['all heartbeats are late', [set('nn2', { missedHeartbeats: { late: 3, silent: 0 } })], HEARTBEATS, /nn2/],
-])('a link is unseen if %s, which makes a strict verdict unknown', (_, changes, [id, link], reveal) => {
+])('a link is unseen if %s, which makes the verdict unknown', (_, changes, [id, link], reveal) => {
   const readiness = readinessAfter(WATCHED, changes);
-  expect(readiness.unverified.filter((each) => each.link)).toMatchObject([{ id, link, decisive: false }]);
+  expect(readiness.verdict).toBe('unknown');
+  expect(readiness.unverified.filter((each) => each.link)).toMatchObject([{ id, link }]);
+  expect(readiness.unverified.filter(({ decisive }) => decisive)).toMatchObject([{ id, link }]);
   expect(defectsOf(readiness)).toEqual([]);
   expect(revealLines(readiness)).toEqual([expect.stringMatching(reveal)]);
-  expect(watchedLine(readiness, Infinity)).toMatch(new RegExp(`^(ready|at risk): .*; not seen: ${link}$`));
+  expect(watchedLine(readiness)).toMatch(new RegExp(`^unknown(, at best at risk: .*)?; not seen: ${link}$`));
+  expect(strictly(readiness)).toEqual(readiness);
+});
+
+test("sshfence's login, which no setting shows, decides only a strict verdict", () => {
+  const readiness = readinessAfter(WATCHED, fencing({ ...TRUE, succeeds: false }, SSH));
+  expect([watchedLine(readiness), revealLines(readiness)]).toEqual(['at risk: sshfence needs m1 to be up', []]);
+  expect(readiness.unverified.filter(({ link }) => link)).toMatchObject([{ id: 'fencing', decisive: false }]);
   const strict = strictly(readiness);
-  expect(watchedLine(strict)).toBe(`unknown; not seen: ${link}`);
-  expect(strict.unverified.filter(({ decisive }) => decisive)).toMatchObject([{ id }]);
+  expect(watchedLine(strict)).toMatch(/^unknown, .*; not seen: fencing by zkfc2$/);
+  expect(revealLines(strict)).toEqual([expect.stringMatching(/^On m2/)]);
 });
 
 test.each([
@@ -81,16 +102,23 @@ test.each([
   expect([watchedLine(readiness, Infinity), revealLines(readiness)]).toEqual([line, []]);
 });
 
-test('on a narrow line, the unseen links displace the successor, but never a risk', () => {
+test('even a narrow line names every unseen link, and the risk that is known', () => {
   const caveat = 'not seen: zkfc2 to ZooKeeper, nn2 to JournalNodes';
-  const [ready, whole] = [readinessAfter(WATCHED, NO_READ, UNLISTED), `${READY}; ${caveat}`];
-  expect([whole.length, whole.length - 1].map((width) => watchedLine(ready, width))).toEqual([
-    whole,
-    `ready; ${caveat}`,
-  ]);
+  expect(watchedLine(readinessAfter(WATCHED, NO_READ, UNLISTED), 30)).toBe(`unknown; ${caveat}`);
   expect(watchedLine(readinessAfter(WATCHED, NO_READ, UNLISTED, refusing('jn3')), 30)).toBe(
-    `at risk: jn3 is down; ${caveat}`,
+    `unknown, at best at risk: jn3 is down; ${caveat}`,
   );
+});
+
+test.each([
+  ['a healthy cluster', [], 'unknown', ['id="standby-zkfc",link="zkfc2 to ZooKeeper"} 1']],
+  ['a NameNode that hangs', [set('nn1', { rpcUnavailable: 'slow' })], 'unknown', []],
+  ['a lost quorum', [refusing('jn2 jn3')], 'not-ready', []],
+])('the gauges tell an unseen link from an outage: %s', (_, changes, verdict, links) => {
+  const all = [WATCHED, UNLISTED, changes];
+  const text = prometheusText('c', stateAfter(all).state, readinessAfter(all));
+  expect(text.match(/(?<=verdict=")[a-z-]+(?="} 1)/g)).toEqual([verdict]);
+  expect(text.match(/(?<=^halab_readiness_unseen_links.*,)id=.*/gm) ?? []).toEqual(links);
 });
 
 const uncheckedAfter = (...changes) =>

@@ -82,7 +82,9 @@ export function testVerdicts(rows) {
     const all = (kind) => expected.flat().flatMap((each) => each[kind] ?? []);
     expect(readinessLine(readiness, Infinity)).toBe(line);
     expect(readiness.findings.map(comparable)).toMatchObject(all('finding'));
-    expect(readiness.unverified.filter(({ decisive }) => decisive).map(({ id }) => id)).toEqual(all('doubt'));
+    // unseen.test.ts covers the links.
+    const doubts = readiness.unverified.filter(({ decisive, link }) => decisive && !link);
+    expect(doubts.map(({ id }) => id)).toEqual(all('doubt'));
     const [first] = all('finding');
     const isRepair = typeof first?.command === 'string' && !first.command.startsWith('logs ');
     const [step = isRepair ? { command: first.command } : undefined] = all('next');

@@ -1,7 +1,7 @@
 /** Polling for a verdict, with a clock that jumps to the end of each pause. */
 import { expect, test } from 'vitest';
 import { waitForReadiness } from '../../../src/readiness/wait.js';
-import { dead, set, stateAfter, WATCHED } from './states.js';
+import { dead, fencing, stateAfter, WATCHED } from './states.js';
 
 /** Each poll finds the next state, and the last one remains. */
 async function poll(states, options) {
@@ -22,7 +22,7 @@ async function poll(states, options) {
   return { verdict, polledAt, reported };
 }
 
-const UNSEEN = [WATCHED, set('nn2', { missedHeartbeats: undefined })];
+const UNSEEN = [WATCHED, fencing({ type: 'ssh', port: 22 })];
 
 test('the wait ends when the cluster is ready, and reports each reason once', async () => {
   expect(await poll([dead('nn2'), dead('nn2'), dead('jn3'), []], { limitMs: 1000 })).toEqual({
@@ -41,8 +41,8 @@ test('the last poll is at the limit, and gives the verdict', async () => {
 
 test.each([
   [true, 'unknown'],
-  [false, 'ready'],
-])('with an unseen link and isStrict %s, the verdict is %s', async (isStrict, verdict) => {
+  [false, 'at-risk'],
+])('with a link that cannot be seen and isStrict %s, the verdict is %s', async (isStrict, verdict) => {
   expect(await poll([UNSEEN], { isStrict })).toMatchObject({ verdict });
 });
 
