@@ -1,5 +1,7 @@
 /** The failover or the problem that `subjectOf` has chosen, as plain data without prose, so that a page can word it. */
-import { PHASES } from '../../account/failover.js';
+import { stepCulprits } from '../../account/culprits.js';
+import { PHASES, type Phase } from '../../account/failover.js';
+import { holdupsOf, type Outage } from '../../account/outage.js';
 import { frozenActiveOf, progressOf, waitOf, type Progress, type Wait } from '../../account/progress.js';
 import { inForce } from '../../account/reach.js';
 import { repairMsIn } from '../../account/repairs.js';
@@ -7,17 +9,18 @@ import { phaseFactsOf, type PhaseFacts } from '../../account/sentences.js';
 import { asideMsOf, endedStagesOf, failedStages, type EndedStage } from '../../account/stages.js';
 import { partsOf, type Account, type Disturbance } from '../../account/state.js';
 import { stepOf, type Step } from '../../account/steps.js';
-import { timesOf, type Period, type Setback, type Takeover } from '../../account/takeover.js';
+import { newTakeover, timesOf, type Period, type Setback, type Takeover } from '../../account/takeover.js';
 import type { Fault } from '../../base/fault.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import type { FindingId, ReadinessFinding } from '../../readiness/readiness.js';
 import type { Service } from '../history/clients.js';
-import { waitedMsOf } from '../history/outages.js';
+import { outageOfLast, waitedMsOf } from '../history/outages.js';
 import { servingOf } from '../history/service.js';
 import { roleIn } from '../history/status.js';
-import { outlookOf, type Outlook } from '../outlook.js';
+import { obstructionsOf, outlookOf, type Outlook } from '../outlook.js';
 import type { Scene } from '../scene.js';
 import { subjectOf, type Subject } from '../subject.js';
+import { replacedOf, type PictureReplaced } from './picture-replaced.js';
 
 export type PictureCause =
   | { readonly kind: 'killed' | 'down' | 'aborted' | 'paused' | 'silent' | 'hostDown'; readonly subject: string }
@@ -33,12 +36,24 @@ export interface PictureStep {
   readonly lengthMs: number;
 }
 
+/** Faults, other than the cause, that made an outage longer. Those that blocked only together share one. */
+export interface PictureHoldup {
+  readonly causes: readonly PictureCause[];
+  /** Undefined if no failover was under way. */
+  readonly phase: Phase | undefined;
+  readonly ms: number;
+}
+
 export interface PictureTakeover extends PhaseFacts {
   /** Replaces `to` while that NameNode is down or paused. The title omits it, but the phases still concern it. */
   readonly absentTo?: string | undefined;
   /** `withdrawn`: the fault ended, and the old active is still active. */
   readonly state: Outlook | 'withdrawn' | 'finished';
   readonly causes: readonly PictureCause[];
+  /** The other faults in force that the current step waits for. */
+  readonly obstructions: readonly PictureCause[];
+  /** Empty until the outage is over. */
+  readonly holdups: readonly PictureHoldup[];
   readonly steps: readonly PictureStep[];
   readonly lengthMs: number;
   /** The part of `lengthMs` that was spent waiting for an operator, and that no step includes. */
@@ -78,6 +93,7 @@ export interface PictureFailover {
   readonly obstacle: FindingId | undefined;
   /** A frozen NameNode that was active, on which a default Hadoop client stays blocked. */
   readonly frozenActive: string | undefined;
+  readonly replaced: readonly PictureReplaced[];
 }
 
 export function failoverPictureOf(scene: Scene, service: Service): PictureFailover {
@@ -95,6 +111,7 @@ export function failoverPictureOf(scene: Scene, service: Service): PictureFailov
     wait: wait === undefined || isPast ? undefined : waitPictureOf(account, wait, scene.nowMs),
     obstacle: obstacle?.id,
     frozenActive: frozenActiveOf(account),
+    replaced: replacedOf(scene.history),
   };
 }
 
@@ -147,18 +164,50 @@ function takeoverOf(scene: Scene, service: Service, subject: Subject): PictureTa
     return {
       ...shown,
       ...(roleIn(history.status, takeover.to)?.state !== 'running' && { to: undefined, absentTo: takeover.to }),
+      obstructions: obstructingCauses(account, progress),
       steps: isUnderWay ? [...shown.steps, ...openSteps(account, progress, nowMs)] : shown.steps,
       lengthMs: Math.max(0, nowMs - takeover.beganMs),
     };
   }
   const withdrawn = withdrawnOf(account);
+  if (subject.kind === 'outage') return withoutFailover(account, subject.outage, withdrawn);
   if (withdrawn !== undefined) return described(account, withdrawn, 'withdrawn', undefined);
   const { last } = account;
   if (last?.from === undefined) return undefined;
+  const shown = described(account, last, 'finished', last.repairWaits);
+  const outage = outageOfLast(service, scene.observed);
   return {
-    ...described(account, last, 'finished', last.repairWaits),
+    ...shown,
+    holdups: outage === undefined ? [] : holdupPictures(account, outage, shown.causes),
     waitedMs: last.servedMs === undefined ? undefined : waitedMsOf(service),
   };
+}
+
+/** An outage that the active has survived. It has phases only if a failover had begun. */
+function withoutFailover(account: Account, outage: Outage, begun: Takeover | undefined): PictureTakeover {
+  const takeover = begun ?? newTakeover(outage.from, outage.cause, outage.beganMs);
+  const causes = causesOf(account, { ...takeover, cause: outage.cause });
+  return {
+    ...described(account, takeover, 'withdrawn', undefined),
+    causes,
+    holdups: holdupPictures(account, outage, causes),
+  };
+}
+
+/** The faults that `obstructionsOf` names, as typed values. */
+function obstructingCauses(account: Account, progress: Progress): readonly PictureCause[] {
+  if (obstructionsOf(account, progress).length === 0) return [];
+  const faults = stepCulprits(account, progress).filter(({ endedMs, isEffect }) => endedMs === undefined && !isEffect);
+  return otherThan(causesOf(account, progress.takeover), distinctCauses(faults));
+}
+
+function holdupPictures(account: Account, outage: Outage, named: readonly PictureCause[]): readonly PictureHoldup[] {
+  const alike = Map.groupBy(holdupsOf(outage), ({ phase, ms }) => `${phase} ${Math.round(ms / 1000)}`);
+  return [...alike.values()].flatMap((shares) => {
+    const causes = otherThan(named, distinctCauses(shares.flatMap((share) => partsOf(account, share))));
+    const [first] = shares;
+    return first === undefined || causes.length === 0 ? [] : { causes, phase: first.phase, ms: first.ms };
+  });
 }
 
 function described(
@@ -173,6 +222,8 @@ function described(
     state,
     ...phaseFactsOf(account, takeover),
     causes: causesOf(account, takeover),
+    obstructions: [],
+    holdups: [],
     steps: endedStagesOf(takeover, repairs).map((stage) => endedStep(takeover, stage)),
     lengthMs: timesOf(takeover).totalMs,
     operatorWait: ms < 1 ? undefined : { kind: account.isAutomatic ? 'repair' : 'transition', ms },
@@ -225,9 +276,14 @@ function causesOf(account: Account, { cause, graceful, phases }: Takeover): read
   return causes.length > 0 ? causes : [{ kind: phases[0]?.phase === 'expire' ? 'session' : 'unknown' }];
 }
 
+const keyOf = (cause: PictureCause): string => JSON.stringify(cause);
+
+const otherThan = (named: readonly PictureCause[], causes: readonly PictureCause[]): readonly PictureCause[] =>
+  causes.filter((cause) => !named.map(keyOf).includes(keyOf(cause)));
+
 /** The roles of a failed host give the same cause. */
 const distinctCauses = (disturbances: readonly Disturbance[]): readonly PictureCause[] => [
-  ...new Map(disturbances.flatMap(causeOf).map((cause) => [JSON.stringify(cause), cause])).values(),
+  ...new Map(disturbances.flatMap(causeOf).map((cause) => [keyOf(cause), cause])).values(),
 ];
 
 const INJECTED = { killed: 'killed', paused: 'paused', 'lost power': 'hostDown' } as const;

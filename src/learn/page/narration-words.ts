@@ -30,6 +30,16 @@ export interface NarrationWords extends PhaseSentences {
   readonly cause: string;
   readonly causes: Readonly<Record<Exclude<PictureCause['kind'], 'fault'>, (subject: string) => string>>;
   readonly faults: Readonly<Record<FaultType | 'isolation', FaultSentence>>;
+  /** The label of another fault, and the sentences that follow it. */
+  readonly holdup: string;
+  readonly holdsUp: string;
+  heldUp(step: string, time: string): string;
+  stoppedWrites(time: string): string;
+  readonly replaced: {
+    stale(id: string): string;
+    rejected(id: string, epoch: string, promised: string): string;
+    unanswered(id: string): string;
+  };
   readonly waits: Readonly<Record<PictureWait['kind'], (wait: Pick<PictureWait, 'role' | 'target'>) => string>>;
   /** A wait's short name. */
   readonly timers: Readonly<Record<PictureWait['kind'], string>>;
@@ -117,6 +127,16 @@ const ENGLISH: NarrationWords = {
   faults: {
     isolation: (a) => `${a} was isolated from the network.`,
     ...faultSentences('en'),
+  },
+  holdup: 'Delay',
+  holdsUp: 'That holds up the failover.',
+  heldUp: (step, time) => `That held up the ${step} phase for about ${time}.`,
+  stoppedWrites: (time) => `That stopped writes for about ${time}.`,
+  replaced: {
+    stale: (id) => `${id} still acts as the active: it serves stale reads and cannot commit edits.`,
+    rejected: (id, epoch, promised) =>
+      `${id} aborted: it wrote with its outdated epoch ${epoch}, and the JournalNodes had promised epoch ${promised}.`,
+    unanswered: (id) => `${id} aborted: no majority of the JournalNodes acknowledged its last write.`,
   },
   ...PHASE_SENTENCES,
   waits: {
@@ -244,6 +264,16 @@ const CHINESE: NarrationWords = {
   faults: {
     isolation: (a) => `${a} 被断网。`,
     ...faultSentences('zh'),
+  },
+  holdup: '延误',
+  holdsUp: '故障转移因此受阻。',
+  heldUp: (step, time) => `“${step}”阶段因此延误了约 ${time}。`,
+  stoppedWrites: (time) => `写入因此中断了约 ${time}。`,
+  replaced: {
+    stale: (id) => `${id} 仍以 active 自居：它会返回过时的数据，但无法提交编辑日志。`,
+    rejected: (id, epoch, promised) =>
+      `${id} 已自行退出：它用过期的 epoch ${epoch} 写入，而 JournalNode 已承诺 epoch ${promised}。`,
+    unanswered: (id) => `${id} 已自行退出：它的最后一次写入没有得到过半数 JournalNode 的确认。`,
   },
   steps: {
     detect: {

@@ -7,11 +7,13 @@ import { sidesOf } from '../../base/fault-text.js';
 import type {
   PictureCause,
   PictureFailover,
+  PictureHoldup,
   PictureProblem,
   PictureStep,
   PictureTakeover,
   PictureWait,
 } from '../../dashboard/sim/picture-failover.js';
+import type { PictureReplaced } from '../../dashboard/sim/picture-replaced.js';
 import type { Picture } from '../../dashboard/sim/picture.js';
 import type { NarrationWords } from './narration-words.js';
 
@@ -35,6 +37,8 @@ export interface Narration {
   readonly title: string;
   readonly length: string;
   readonly cause: string | undefined;
+  /** The other faults that the failover waits for, or that made the outage longer. */
+  readonly holdups: readonly string[];
   readonly steps: readonly NarratedStep[];
   readonly wait: { readonly sentence: string; readonly countdown: CountdownText | undefined } | undefined;
   readonly result: string | undefined;
@@ -75,6 +79,23 @@ function causeText(cause: PictureCause, words: NarrationWords): string {
   return words.faults[fault.type](...sidesOf(fault, named));
 }
 
+const causeTexts = (causes: readonly PictureCause[], words: NarrationWords): readonly string[] =>
+  causes.map((cause) => causeText(cause, words));
+
+function holdupTexts({ obstructions, holdups }: PictureTakeover, words: NarrationWords): readonly string[] {
+  const costOf = ({ phase, ms }: PictureHoldup): string => {
+    const time = durationText(ms, 0);
+    return phase === undefined ? words.stoppedWrites(time) : words.heldUp(words.steps[phase].name, time);
+  };
+  return [
+    ...(obstructions.length === 0 ? [] : [words.sentences([...causeTexts(obstructions, words), words.holdsUp])]),
+    ...holdups.map((each) => words.sentences([...causeTexts(each.causes, words), costOf(each)])),
+  ];
+}
+
+const replacedText = (old: PictureReplaced, { replaced }: NarrationWords): string =>
+  old.fate === 'rejected' ? replaced.rejected(old.id, old.epoch, old.promised) : replaced[old.fate](old.id);
+
 function titleOf({ state, from, to, causes }: PictureTakeover, words: NarrationWords): string {
   if (to !== undefined && to === from && (state === 'proceeding' || state === 'attempting' || state === 'finished'))
     return words.returns[state](to);
@@ -113,13 +134,15 @@ function resultOf(
 }
 
 export function narrationOf({ failover }: Pick<Picture, 'failover'>, words: NarrationWords): Narration {
-  const { takeover, problem, wait, obstacle, frozenActive } = failover;
+  const { takeover, problem, wait, obstacle, frozenActive, replaced } = failover;
   const isOver = takeover === undefined || TONES[takeover.state] === 'good';
   // While a failover proceeds, its successor no longer counts as a standby.
   const isRelevant = obstacle !== undefined && (isOver || takeover.state !== 'proceeding');
   const present = {
     wait: wait && { sentence: waitSentence(wait, words), countdown: countdownOf(wait, words) },
+    holdups: takeover === undefined ? [] : holdupTexts(takeover, words),
     warnings: [
+      ...replaced.map((each) => replacedText(each, words)),
       ...(frozenActive === undefined ? [] : [words.frozen(frozenActive)]),
       ...(isRelevant ? [words.obstacles[obstacle] ?? words.otherObstacle] : []),
     ],
@@ -130,7 +153,7 @@ export function narrationOf({ failover }: Pick<Picture, 'failover'>, words: Narr
       tone: problem.effect === 'writes' ? 'bad' : 'wait',
       title: words.problems[problem.effect],
       length: '',
-      cause: words.sentences(problem.causes.map((cause) => causeText(cause, words))) || words.causes.unknown(''),
+      cause: words.sentences(causeTexts(problem.causes, words)) || words.causes.unknown(''),
       steps: [],
       result: problemResult(problem, words),
       warnings: [...present.warnings, ...problem.risks.flatMap((id) => words.risks[id] ?? [])],
@@ -143,7 +166,7 @@ export function narrationOf({ failover }: Pick<Picture, 'failover'>, words: Narr
     tone: TONES[state],
     title: titleOf(takeover, words),
     length: state === 'withdrawn' ? '' : durationText(lengthMs, isOver ? undefined : 1),
-    cause: words.sentences(takeover.causes.map((cause) => causeText(cause, words))),
+    cause: words.sentences(causeTexts(takeover.causes, words)),
     steps: takeover.steps.map((each) => ({
       step: each.step,
       state: each.state,

@@ -77,7 +77,7 @@ header:has(.intro) { max-width: none; }
 .phases ol li > b:lang(zh)::after { content: "："; margin-right: -.35em; }
 .phases ol .ahead > b:is(b, :lang(zh))::after { content: none; }
 .phases li > .length { float: right; min-width: 3.9em; color: var(--soft); text-align: right; }
-.phases .cause { --dot: var(--ink); }
+.phases :is(.cause, .holdup) { --dot: var(--ink); }
 .phases .ended { --dot: var(--good); }
 .phases .current { --dot: var(--brass); }
 .phases .current > :is(b, .length) { color: var(--wait); }

@@ -1,5 +1,7 @@
 /** The playground's picture and the dashboard's panel agree, on random clusters under random faults. */
 import { expect, test } from 'vitest';
+import { durationText } from '../../../src/base/duration.js';
+import { describeFault } from '../../../src/base/fault-text.js';
 import { SeededRandom } from '../../../src/base/prng.js';
 import { pictureOf } from '../../../src/dashboard/sim/picture.js';
 import { plainText } from '../../../src/dashboard/text.js';
@@ -40,6 +42,37 @@ const HEADINGS = {
   none: () => 'No failover is under way',
 };
 
+const VERBS = { killed: 'killed', paused: 'paused', hostDown: 'lost power', aborted: 'aborted' };
+const inPanelWords = (causes) =>
+  causes.map(({ kind, subject, fault }) => (fault ? describeFault(fault) : `${subject} ${VERBS[kind]}`));
+
+/** Both name the same faults besides the cause, with the same costs. */
+function compareFaults({ takeover, replaced }, panel, context) {
+  const stale = replaced.flatMap(({ id, fate }) => (fate === 'stale' ? id : []));
+  expect(stale, context).toEqual(expect.arrayContaining(panel.match(/nn\d(?= still acts as the active)/g) ?? []));
+  const isPast = /Failover nn\d → |became active again|Outage /.test(panel);
+  if (takeover === undefined) expect(panel, context).not.toMatch(/Held up by|held up|Outage /);
+  // The panel keeps the last failover after a fault that has cost no write.
+  if (takeover === undefined || (takeover.state === 'withdrawn' && !panel.includes('Outage '))) return [];
+  const own = inPanelWords(takeover.causes);
+  const others = (text) => text.split(' and ').filter((fault) => !own.includes(fault));
+  const obstructions = inPanelWords(takeover.obstructions);
+  // Before a failover is under way, the panel has findings in place of this line.
+  if (takeover.steps.some(({ state }) => state === 'current'))
+    expect(obstructions, context).toEqual(/Held up by: (.*)\.$/m.exec(panel)?.[1].split(' and ') ?? []);
+  const costs = takeover.holdups.flatMap(({ causes, phase, ms }) =>
+    inPanelWords(causes).map((fault) => [fault, PHASE_WORDS[phase]?.name, durationText(ms, 0)]),
+  );
+  const sentences = panel.matchAll(
+    /(?<=^ *|; )(\w[^;\n]*?) (?:held up ([a-z ]+)|stopped writes) for about ([\d min]+[sn])/gm,
+  );
+  const stated = [...sentences].flatMap(([, faults, phase, time]) => others(faults).map((each) => [each, phase, time]));
+  expect(costs.toSorted(), context).toEqual(stated.toSorted());
+  if (isPast && !own.some((text) => text.includes('undefined')))
+    expect(panel, context).toContain(`cause: ${own.join(' and ')}`);
+  return [obstructions.length > 0 && 'obstruction', costs.length > 0 && 'holdup', ...replaced.map(({ fate }) => fate)];
+}
+
 /** Returns the kinds of statement that it compared. */
 function compare(source) {
   const picture = pictureOf(source);
@@ -68,9 +101,12 @@ function compare(source) {
   expect(frozenActive, context).toBe(/stays blocked on (nn\d)/.exec(panel)?.[1]);
   const chinese = narrationOf(picture, NARRATION_WORDS.zh);
   const sentences = [chinese.title, chinese.cause, chinese.wait?.sentence, chinese.result, ...chinese.warnings];
-  for (const sentence of [...sentences, ...chinese.steps.map((step) => step.sentence)].filter(Boolean))
+  for (const sentence of [...sentences, ...chinese.holdups, ...chinese.steps.map((step) => step.sentence)].filter(
+    Boolean,
+  ))
     expect(sentence, context).toMatch(/^(?!.*(undefined|[a-z]+ [a-z]+ [a-z]+)).*\p{sc=Han}/u);
-  return [takeover?.state, wait?.kind, ...(takeover?.causes ?? []).map(({ kind }) => kind)];
+  const causes = (takeover?.causes ?? []).map(({ kind }) => kind);
+  return [takeover?.state, wait?.kind, ...causes, ...compareFaults(picture.failover, panel, context)];
 }
 
 /**
@@ -106,4 +142,48 @@ test('every kind of statement occurs', async () => {
   expect(Object.keys(counts)).toEqual(
     expect.arrayContaining(['proceeding', 'none', 'finished', 'health-check', 'session', 'graceful-fence']),
   );
+});
+
+/** Each of these delays a failover, or stops writes, until it is healed. */
+const DELAYS = [
+  'pause zk-leader',
+  'pause standby',
+  'pause standby-zkfc',
+  'pause jn1 jn2',
+  'net isolate standby',
+  'net cut standby journalnode',
+  'net delay standby journalnode 400ms',
+  'kill standby-zkfc',
+];
+const LOSSES = ['kill active', 'kill active-host --power-loss', 'pause active', 'kill active-zkfc'];
+const overlapSeeds = seedsOf(1, DELAYS.length);
+
+const overlaps = trialsOf(async (seed) => {
+  const kinds = [];
+  const random = new SeededRandom(seed);
+  const pick = (items) => items[random.below(items.length)];
+  const source = await open({ drafted: await draftShape(drawShape(seed)), seed, isWriting: true });
+  const delays = [DELAYS[seed % DELAYS.length], ...(random.below(2) === 0 ? [pick(DELAYS)] : [])];
+  for (const [line, pausesMs] of [
+    ...delays.map((delay) => [delay, [pick([5, 300, 1500])]]),
+    [pick(LOSSES), [300, 2500, pick([2000, 12_000, 30_000])]],
+    ['heal', [300, 2500, 10_000]],
+  ]) {
+    void source.run(line.split(' '));
+    await source.arrived();
+    for (const ms of pausesMs) {
+      await wait(source, ms);
+      kinds.push(...compare(source));
+    }
+  }
+  await source.stop();
+  return kinds;
+});
+
+test.for(overlapSeeds)('they name the same overlapping faults: seed %i', (seed) => overlaps.of(seed));
+
+test('faults hold up both running and finished failovers', async () => {
+  const counts = tally((await overlaps.all(overlapSeeds)).flat());
+  if (process.env.ORACLE_SEEDS) console.info(counts);
+  expect(Object.keys(counts)).toEqual(expect.arrayContaining(['obstruction', 'holdup']));
 });

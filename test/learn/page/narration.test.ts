@@ -70,6 +70,40 @@ test('a freeze: a countdown, and a default client stays blocked after the failov
   expect(shown(source).warnings).toContain(en.frozen('nn1'));
 });
 
+test('a frozen ZooKeeper leader is named while it holds up the failover, and with its cost afterwards', async () => {
+  const source = await after(['pause zk-leader', 'kill active', 3000]);
+  const cause = 'nn1 was killed.';
+  expect(shown(source)).toMatchObject({ cause, holdups: ['zk3 was frozen. That holds up the failover.'] });
+  expect(narrationOf(pictureOf(source), zh).holdups).toEqual(['zk3 被冻结。故障转移因此受阻。']);
+  await perform(source, [40_000]);
+  expect(shown(source)).toMatchObject({
+    title: 'Failover nn1 → nn2',
+    cause,
+    holdups: [expect.stringMatching(/^zk3 was frozen\. That held up the \w+ phase for about \d+ s\.$/)],
+  });
+});
+
+test.each([
+  ['it is resumed', ['pause nn1', 80_000, 'resume nn1', 3000], en.replaced.rejected('nn1', 1, 2)],
+  ['its host is resumed', ['pause m1', 45_000, 'resume nn1', 3000], en.replaced.rejected('nn1', 1, 2)],
+  ['it is cut off', ['net cut nn1 journalnode', 2000, 'expire zkfc1', 30_000], en.replaced.unanswered('nn1')],
+])('the page says why a replaced active aborts if %s', async (_, steps, sentence) => {
+  const source = await after(steps);
+  expect(pictureOf(source).hosts[0].roles.find(({ id }) => id === 'nn1').process).toBe('dead');
+  expect(shown(source).warnings[0]).toEqual(sentence);
+  await perform(source, ['heal', 'start nn1', 3000]);
+  expect(pictureOf(source).failover.replaced).toEqual([]);
+});
+
+test('a replaced active that is killed, aborted first or becomes standby is not said to be rejected', async () => {
+  for (const steps of [
+    ['pause nn1', 80_000, 'kill nn1', 3000],
+    ['net cut nn1 journalnode', 40_000, 'heal', 5000],
+    ['net isolate m1', 60_000, 'heal', 5000],
+  ])
+    expect(pictureOf(await after(steps)).failover.replaced).toEqual([]);
+});
+
 test("a graceful failover detects and fences nothing, and the writer's pause is not a wait", async () => {
   const source = await after([3000, 'haadmin -failover nn1 nn2', 1000]);
   expect(shown(source)).toMatchObject({
@@ -104,6 +138,11 @@ test.each([
   [['kill dn3', 1000], { title: 'No failover is needed', cause: 'dn3 was killed.' }],
   [['kill nn1', 2000, 'kill jn3', 1000], { cause: 'nn1 was killed. jn3 was killed.', passed: '' }],
   [['kill jn1', 1000, 'start jn1', 1000], { cause: undefined }],
+  [['kill jn3', 'kill nn1', 3000], { cause: 'nn1 was killed.', holdups: [] }],
+  [
+    ['kill nn1', 2000, 'start nn1', 40_000, 'pause jn1 jn2', 5000, 'heal', 3000],
+    { title: 'No failover was needed', cause: 'jn1 was frozen. jn2 was frozen.', holdups: [] },
+  ],
 ])('after %j', async (steps, expected) => {
   expect(shown(await after(steps))).toMatchObject(expected);
 });
@@ -141,12 +180,14 @@ function textsOf(words, path = '') {
     by: 'zkfc2',
     method: 'sshfence',
   };
-  if (typeof words === 'function') return [[path, words(Object.assign(['x'], names), 'y')]];
+  if (typeof words === 'function') return [[path, words(Object.assign(['x'], names), 'y', 'z')]];
   if (typeof words === 'string') return [[path, words]];
   return Object.entries(words).flatMap(([key, value]) => textsOf(value, `${path}.${key}`));
 }
 
-const TABLES = 'causes|faults|waits|results|setbacks|obstacles|risks|fenced|ensemble|unaffected|operatorWaits';
+const TABLES =
+  'causes|faults|waits|results|setbacks|obstacles|risks|fenced|ensemble|unaffected|operatorWaits|' +
+  'holdsUp|heldUp|stoppedWrites|replaced';
 const SENTENCES = new RegExp(String.raw`^\.(steps\..*\.(current|ended)|${TABLES})`);
 
 test('every step, wait and cause has a sentence in both languages', () => {

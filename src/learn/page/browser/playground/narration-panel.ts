@@ -39,7 +39,7 @@ export class NarrationPanel {
     setText(this.#left, wait?.countdown?.text ?? '');
   }
 
-  #draw({ tone, title, cause, steps, wait, result, warnings }: Narration, words: NarrationWords): void {
+  #draw({ tone, title, cause, holdups, steps, wait, result, warnings }: Narration, words: NarrationWords): void {
     const timer = wait?.countdown && html('span', {}, this.#left, ' ', html('code', {}, wait.countdown.key));
     const waiting = wait && html('p', { class: 'waiting' }, wait.sentence, ' ', timer);
     const row = (className: string, name: string, sentence: string, length?: HTMLElement): HTMLElement =>
@@ -51,6 +51,7 @@ export class NarrationPanel {
       item.append(...keys.map((key) => html('code', {}, key)), (isCurrent && waiting) || '');
       return item;
     });
+    const delays = holdups.map((holdup) => row('holdup', words.holdup, holdup));
     const basics = words.basics.map(([term, sentence]) => html('li', {}, html('b', {}, term), ' ', sentence));
     const notes = [
       !steps.some(({ state }) => state === 'current') && waiting,
@@ -62,7 +63,7 @@ export class NarrationPanel {
       html('h2', { class: tone }, html('span', {}, title), ' ', this.#length),
       cause === undefined
         ? html('ul', { class: 'basics' }, ...basics)
-        : html('ol', {}, row('cause', words.cause, cause), ...rows),
+        : html('ol', {}, row('cause', words.cause, cause), ...delays, ...rows),
       html('div', {}, ...notes),
       legend(words),
     );
