@@ -33,7 +33,7 @@ const FORCED = { reqInfo: { reqSource: HARequestSource.REQUEST_BY_USER_FORCED } 
 const FENCING = 'dfs.ha.fencing.methods';
 const AUTOMATIC = 'dfs.ha.automatic-failover.enabled';
 
-const cluster = new ApacheCluster();
+const cluster = new ApacheCluster({ settings: { 'dfs.ha.tail-edits.period': '2s' } });
 const host = createLiveHost({ id: 'operator' });
 const rpc = createRpcClient(host, { user: userInfo().username, connectRetries: 0 });
 const [nn1, nn2] = cluster.nameNodes;

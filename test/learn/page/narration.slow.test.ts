@@ -42,6 +42,7 @@ const HEADINGS = {
   none: () => 'No failover is under way',
 };
 
+const COST = /(?<=^ *|; )(\w[^;\n]*?) (?:held up ([a-z ]+)|stopped writes) for about ([\d min]+[sn])/gm;
 const VERBS = { killed: 'killed', paused: 'paused', hostDown: 'lost power', aborted: 'aborted' };
 const inPanelWords = (causes) =>
   causes.map(({ kind, subject, fault }) => (fault ? describeFault(fault) : `${subject} ${VERBS[kind]}`));
@@ -63,9 +64,7 @@ function compareFaults({ takeover, replaced }, panel, context) {
   const costs = takeover.holdups.flatMap(({ causes, phase, ms }) =>
     inPanelWords(causes).map((fault) => [fault, PHASE_WORDS[phase]?.name, durationText(ms, 0)]),
   );
-  const sentences = panel.matchAll(
-    /(?<=^ *|; )(\w[^;\n]*?) (?:held up ([a-z ]+)|stopped writes) for about ([\d min]+[sn])/gm,
-  );
+  const sentences = panel.matchAll(COST);
   const stated = [...sentences].flatMap(([, faults, phase, time]) => others(faults).map((each) => [each, phase, time]));
   expect(costs.toSorted(), context).toEqual(stated.toSorted());
   if (isPast && !own.some((text) => text.includes('undefined')))
