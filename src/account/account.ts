@@ -30,7 +30,7 @@ import {
 import { powerLost, powerRestored, processEnded, processRuns, processStalled } from './processes.js';
 import { withRepairWait } from './repairs.js';
 import { endRequested, withLockKept } from './requests.js';
-import { activeZkfcOf, factsOf, injectedText, memberOf, withFacts, type Account, type Injected } from './state.js';
+import { activeZkfcOf, factsOf, memberOf, withFacts, type Account, type Injected } from './state.js';
 import { endPhase } from './takeover.js';
 import { bookForActive, checkEnsemble, endTimer, startTimer } from './waits.js';
 
@@ -106,7 +106,7 @@ function foldState(
   if (memberOf(account, role) === undefined) return account;
   if (state === 'paused' || state === 'silent') return processStalled(account, role, state, atMs);
   if (state === 'dead' || state === 'stopped')
-    return processEnded(account, role, { text: `${role} ${state === 'dead' ? 'died' : state}`, atMs });
+    return processEnded(account, role, { verb: state === 'dead' ? 'died' : state, target: role }, atMs);
   const next = processRuns(account, role, atMs);
   switch (state) {
     case 'active':
@@ -133,18 +133,17 @@ function foldProcessEvent(account: Account, event: StampedEvent): Account | unde
         host === undefined
           ? { verb: 'killed', target: event.host ?? event.target }
           : { verb: 'lost power', target: host };
-      const kill = { role: event.target, host, injected, text: injectedText(injected), atMs };
-      return processEnded(withEndReported(account, kill), event.target, kill);
+      return processEnded(withEndReported(account, event.target, injected, atMs), event.target, injected, atMs);
     }
     case 'RoleGone': {
       const { target } = event;
-      if (memberOf(account, target)) return processEnded(account, target, { text: `${target} died`, atMs });
+      if (memberOf(account, target)) return processEnded(account, target, { verb: 'died', target }, atMs);
       return powerLost(account, target, atMs);
     }
     case 'RoleStopped': {
-      if (event.code !== 0) return processEnded(account, role, { text: `${role} aborted`, atMs, isAbort: true });
-      const stop = { role, text: `${role} stopped`, atMs, isStop: true };
-      return processEnded(withEndReported(account, stop), role, stop);
+      if (event.code !== 0) return processEnded(account, role, { verb: 'aborted', target: role }, atMs);
+      const stop = { verb: 'stopped', target: role } as const;
+      return processEnded(withEndReported(account, role, stop, atMs), role, stop, atMs);
     }
     case 'RolePaused':
       return processStalled(account, event.target, 'paused', atMs, event.host);
@@ -224,7 +223,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'ElectionLeft':
       return lockGivenUp(withFacts(account, role, { hasLeft: true }), role, atMs);
     case 'LockLost':
-      return lockLost(withFacts(account, role, { lockLostMs: atMs }), role, event.session, atMs);
+      return lockLost(account, role, event.session, atMs);
     case 'LockCreated':
       return lockCreated(
         withFacts(account, role, { isPromoting: false, answeredMs: undefined }),
@@ -243,7 +242,7 @@ function foldRoleEvent(account: Account, event: StampedEvent): Account {
     case 'ActivationRequested':
       return activationRequested(withFacts(account, role, { isPromoting: true, answeredMs: undefined }), role, atMs);
     case 'PromotionStarted': {
-      const next = withFacts(account, role, { promotionMs: atMs, isPromotionOpen: true });
+      const next = withFacts(account, role, { isPromotionOpen: true });
       return promotionStarted(event.isForced ? promotionForced(next, atMs) : next, role, atMs);
     }
     case 'WriterEpochEstablished':

@@ -1,19 +1,11 @@
 /** Selects the cause of a failover: a disturbance on the path that its first symptom implicates. */
 import { lingeringInCalls, lingeringInSegment, lingeringInSession } from './lingering.js';
-import {
-  affectsLink,
-  affectsPath,
-  affectsRole,
-  canWrite,
-  heartbeatBlocker,
-  inForce,
-  quorumOf,
-  reaches,
-  since,
-  tippingPoint,
-} from './reach.js';
+import { withParts } from './parts.js';
+import { affectsPath, affectsRole, inForce, linkLevel, since } from './reach.js';
 import { factsOf, memberOf, membersOf, type Account, type Disturbance, type Member } from './state.js';
-import { withParts, type Cause, type Symptom } from './takeover.js';
+import type { Cause, Symptom } from './takeover.js';
+import { blockersOf, demotingHolds, diskLevel, fails, heartbeatBlocker, modelOf, onsetOf } from './world.js';
+import type { Model, Need, Some } from './world.js';
 
 /** A live lab reports a signal after sending it, so the first symptom can precede its cause by this much. */
 export const REPORT_LAG_MS = 1000;
@@ -25,24 +17,25 @@ export function threatOf(account: Account): Disturbance | undefined {
   const zkfc = account.isAutomatic ? memberOf(account, active.zkfc) : undefined;
   const blocker = heartbeatBlocker(account, zkfc?.id);
   return inForce(account).find(
-    (each) => each === blocker || each.role === active.id || (zkfc !== undefined && !reaches([each], zkfc, active)),
+    (each) => each === blocker || each.role === active.id || (zkfc && linkLevel(each, zkfc, active) === 'failed'),
   );
 }
 
 export function causeOf(account: Account, symptom: Symptom): Cause {
-  const { text, disturbanceIds, atMs, effectMs, step, isSymptom }: Cause = findCause(account, symptom) ?? {
+  const { parts, disturbanceIds, atMs, effectMs, step, isSymptom }: Cause = findCause(account, symptom) ?? {
     ...symptom,
+    parts: [{ text: symptom.text }],
     isSymptom: true,
   };
   const active = memberOf(account, account.active);
-  const isCertain = (threatOf(account) ?? (active && demotingHold(account, active))) !== undefined;
+  const isCertain = (threatOf(account) ?? (active && demotingHolds(account, active).at(-1))) !== undefined;
   const guessedFrom = isCertain ? undefined : symptom;
-  return { text, atMs, effectMs, step, isSymptom, guessedFrom, disturbanceIds };
+  return { parts, atMs, effectMs, step, isSymptom, guessedFrom, disturbanceIds };
 }
 
 function findCause(account: Account, symptom: Symptom): Cause | undefined {
   const { injection } = account;
-  const step = injection && { text: injection.text, step: injection.text, atMs: injection.atMs };
+  const step = injection && { parts: [{ text: injection.text }], step: injection.text, atMs: injection.atMs };
   const active = memberOf(account, account.active);
   if (active === undefined) return step;
   const threat = threatOf(account);
@@ -59,47 +52,25 @@ function findCause(account: Account, symptom: Symptom): Cause | undefined {
   return injection?.isSeen !== true && isNear ? step : suspect;
 }
 
-/** A hold that takes a NameNode out of the active state. `lost-reply` does so at the active's next write. */
-export function demotingHold(account: Account, nameNode: Member): Disturbance | undefined {
-  const states = ['no-active', 'startup', ...(account.facts.get(nameNode.id)?.hasLostReply ? ['lost-reply'] : [])];
-  return inForce(account).findLast(
-    (each) =>
-      each.fault?.fault.type === 'hold' && states.includes(each.fault.fault.state) && affectsRole(each, nameNode),
-  );
-}
-
 /** What has held up the fencing of a ZKFC that has lost the lock. Its late request still demotes the NameNode. */
 function delayOfFencing(account: Account, active: Member): Disturbance | undefined {
   const delays = membersOf(account, 'zkfc').flatMap((zkfc) => {
     const { fencingMs } = factsOf(account, zkfc.id);
     if (fencingMs === undefined || zkfc.id === account.lock?.zkfc) return [];
-    return since(account, fencingMs).filter((each) => each.role === zkfc.id || affectsLink(each, zkfc, active));
+    return since(account, fencingMs).filter((each) => each.role === zkfc.id || linkLevel(each, zkfc, active));
   });
   return delays.at(-1);
 }
 
-/** The disturbance that took a majority away. Its text also names the earlier `losses`. */
-function lastLoss(
-  losses: readonly Disturbance[],
-  isLost: (some: readonly Disturbance[]) => boolean,
-): Cause | undefined {
-  const last = tippingPoint(losses, isLost);
-  return last && withParts(last, losses.slice(0, losses.indexOf(last) + 1));
+/** The disturbance with which a requirement failed. It also names the earlier ones without which it would hold. */
+function lossOf(account: Account, among: Some, needOf: (model: Model) => Need): Cause | undefined {
+  const onset = onsetOf(modelOf(account, among), (model) => fails(needOf(model)));
+  const last = onset?.among.at(-1);
+  return onset && last && withParts(last, blockersOf(onset, needOf(onset)));
 }
 
-function journalBlocker(account: Account, active: Member, among: readonly Disturbance[]): Cause | undefined {
-  const nodes = membersOf(account, 'journalnode');
-  const lostBy = (some: readonly Disturbance[]): number =>
-    nodes.filter((node) => !reaches(some, active, node) || !canWrite(some, node)).length;
-  const losses = among.filter((each) => lostBy([each]) > 0);
-  return lastLoss(losses, (some) => 2 * lostBy(some) >= nodes.length);
-}
-
-function ensembleBlocker(account: Account, recent: readonly Disturbance[]): Cause | undefined {
-  const servers = membersOf(account, 'zookeeper');
-  const losses = recent.filter((each) => servers.some((from) => servers.some((to) => !reaches([each], from, to))));
-  return lastLoss(losses, (some) => servers.length > 0 && quorumOf(account, some).length === 0);
-}
+const journalBlocker = (account: Account, active: Member, among: Some): Cause | undefined =>
+  lossOf(account, among, ({ journalOf }) => journalOf(active));
 
 /** The latest disturbance that can produce the symptom. One in force comes before one that has ended. */
 function suspectOf(account: Account, active: Member, { of, handover, atMs }: Symptom): Cause | undefined {
@@ -116,7 +87,7 @@ function suspectOf(account: Account, active: Member, { of, handover, atMs }: Sym
   // A lost journal majority has been ruled out, so the active's own disk comes before a minority of JournalNodes.
   if (of === 'abort')
     return (
-      latest((each) => !canWrite([each], active)) ??
+      latest((each) => diskLevel(each, active) === 'failed') ??
       journalBlocker(account, active, recent) ??
       // A restarted JournalNode has certainly left the quorum, whereas one that was slow may have caught up.
       journalBlocker(
@@ -129,12 +100,12 @@ function suspectOf(account: Account, active: Member, { of, handover, atMs }: Sym
       // A promotion that a fault has held up takes a newer epoch when that fault ends.
       latest((each) => delayed.some((nameNode) => isOnPath(each, nameNode, membersOf(account, 'journalnode'))))
     );
-  const hold = of === 'session' ? undefined : demotingHold(account, active);
+  const hold = of === 'session' ? undefined : demotingHolds(account, active).at(-1);
   const dormant = hold ?? (handover === 'demotion' ? delayOfFencing(account, active) : undefined);
   if (dormant !== undefined || of === 'request') return dormant && { ...dormant, effectMs: atMs };
   return (
     latest((each) => zkfc !== undefined && affectsRole(each, zkfc)) ??
-    ensembleBlocker(account, recent) ??
+    lossOf(account, recent, ({ ensemble }) => ensemble()) ??
     latest(
       (each) =>
         zkfc !== undefined &&

@@ -1,8 +1,9 @@
 /** Records faults and lost processes, each with the step that injected it. */
 import { isolationOf } from '../base/fault-parties.js';
-import { concerned, describeFault } from '../base/fault-text.js';
+import { concerned } from '../base/fault-text.js';
 import type { FaultInForce } from '../base/fault.js';
 import { REPORT_LAG_MS, threatOf } from './cause.js';
+import { withParts, type Change, type Part } from './parts.js';
 import { inForce, SAME_COMMAND_MS } from './reach.js';
 import {
   activeZkfcOf,
@@ -14,16 +15,19 @@ import {
   type Disturbance,
   type Injected,
 } from './state.js';
-import { isPast, newTakeover, withParts, withStart, type Takeover } from './takeover.js';
+import { isPast, newTakeover, withStart, type Takeover } from './takeover.js';
 
 const KEPT_ENDED = 32;
 /** A live power loss waits for every role to apply the cut before it kills any. */
 const POWER_LAG_MS = 5000;
 
+const isCommand = (part: Part): part is Injected =>
+  'verb' in part && ['killed', 'paused', 'lost power'].includes(part.verb);
+
 /** `isInjected` is false for what the cluster did by itself, such as an abort or a kill by sshfence. */
 export function withDisturbance(
   account: Account,
-  seen: Pick<Disturbance, 'kind' | 'role' | 'fault' | 'text' | 'atMs' | 'isAbort' | 'injected'>,
+  seen: Pick<Disturbance, 'kind' | 'role' | 'fault' | 'atMs' | 'isAbort' | 'origins'> & { readonly part: Part },
   isInjected: boolean,
 ): Account {
   const { injection } = account;
@@ -34,12 +38,13 @@ export function withDisturbance(
     kind: seen.kind,
     role: seen.role,
     fault: seen.fault,
-    text: seen.text,
+    parts: [seen.part],
     atMs: isOfStep ? injection.atMs : seen.atMs,
     step: isOfStep ? injection.text : undefined,
     endedMs: undefined,
     isAbort: seen.isAbort,
-    injected: seen.injected,
+    origins: seen.origins,
+    injected: isCommand(seen.part) ? seen.part : undefined,
     disturbanceIds: nextDisturbanceIds(account),
     isEffect: !isInjected && seen.kind === 'down',
     leader: account.leader,
@@ -57,8 +62,8 @@ function withLateCause(account: Account, end: Disturbance, reportedMs: number): 
     if (first.of !== 'health' && !isAnySymptom) return takeover;
     // Unlike the report of an end, the step that injected it is dated before its effects.
     if (end.step !== undefined && end.atMs > first.atMs + SAME_COMMAND_MS) return takeover;
-    const { text, step, disturbanceIds } = end;
-    const cause = { text, step, disturbanceIds, atMs: Math.min(end.atMs, first.atMs) };
+    const { parts, step, disturbanceIds } = end;
+    const cause = { parts, step, disturbanceIds, atMs: Math.min(end.atMs, first.atMs) };
     return withStart(takeover, newTakeover(takeover.from, cause, Math.max(takeover.beganMs, cause.atMs)));
   };
   if (running !== undefined)
@@ -97,26 +102,20 @@ export function withEnded(account: Account, atMs: number, matches: (each: Distur
 export function withFault(account: Account, fault: FaultInForce, phase: 'begun' | 'ended', atMs: number): Account {
   const without = withEnded(account, atMs, (each) => each.fault?.id === fault.id);
   if (phase === 'ended') return fault.untilMs === undefined ? withStepSeen(without) : without;
-  return withDisturbance(without, { kind: 'fault', fault, atMs, text: describeFault(fault.fault) }, true);
-}
-
-interface ReportedEnd {
-  readonly role: string;
-  /** Set if the host lost power. */
-  readonly host?: string | undefined;
-  readonly injected?: Injected;
-  readonly text: string;
-  readonly atMs: number;
+  return withDisturbance(without, { kind: 'fault', fault, atMs, part: { fault: fault.fault } }, true);
 }
 
 /** Renames what a live lab shows before it reports an end: the death itself, and the cut that starts a power loss. */
-export function withEndReported(account: Account, { role, host, injected, text, atMs }: ReportedEnd): Account {
+export function withEndReported(account: Account, role: string, part: Change, atMs: number): Account {
+  const host = part.verb === 'lost power' ? part.target : undefined;
   const shown = inForce(account).filter((each) => {
     const isolation = each.fault && isolationOf(each.fault.fault);
     if (isolation) return host !== undefined && isolation.parties.includes(host) && atMs - each.atMs < POWER_LAG_MS;
     return each.kind === 'down' && each.role === role && !each.isAbort && atMs - each.atMs < REPORT_LAG_MS;
   });
-  const disturbances = account.disturbances.map((each) => (shown.includes(each) ? { ...each, injected, text } : each));
+  if (shown.length === 0) return account;
+  const name = { parts: [part], injected: isCommand(part) ? part : undefined };
+  const disturbances = account.disturbances.map((each) => (shown.includes(each) ? { ...each, ...name } : each));
   const renamed = { ...account, disturbances };
   const revised = <T extends Takeover>(takeover: T): T =>
     partsOf(account, takeover.cause).some((each) => shown.includes(each))

@@ -6,6 +6,7 @@ import type { ObservedOutage } from '../base/observed-outage.js';
 import { partitionPoint } from '../base/partition-point.js';
 import { PHASES } from './failover.js';
 import { holdupsOf, lengthOf, startOf, type Outage } from './outage.js';
+import { causeText, names, partText } from './parts.js';
 import type { Cause, Period } from './takeover.js';
 
 /** Without a cause, it is only a writer's measurement. Without `from`, it cannot be an outage of its own. */
@@ -17,6 +18,7 @@ export function observedOf(
   { nameservice, observer }: Pick<ObservedOutage, 'nameservice' | 'observer'>,
   nowMs: number,
 ): ObservedOutage {
+  const failoverCause = outage.takeovers[0]?.cause;
   return {
     nameservice,
     observer,
@@ -26,10 +28,12 @@ export function observedOf(
     isOver: outage.to !== undefined,
     from: outage.from,
     to: outage.to ?? null,
-    cause: outage.cause.text,
-    failoverCause: outage.takeovers[0]?.cause.text ?? null,
-    prolongedBy: holdupsOf(outage).map(({ text, phase = null, ms, effect }) => ({
-      fault: text,
+    cause: causeText(outage.cause),
+    failoverCause: failoverCause ? causeText(failoverCause) : null,
+    ...(outage.cause.parts.length > 1 && { causeParts: outage.cause.parts.map(partText) }),
+    ...(failoverCause && failoverCause.parts.length > 1 && { failoverCauseParts: failoverCause.parts.map(partText) }),
+    prolongedBy: holdupsOf(outage).map(({ parts, phase = null, ms, effect }) => ({
+      fault: causeText({ parts }),
       phase,
       ms: Math.round(ms),
       ...(effect !== undefined && { effect }),
@@ -78,14 +82,14 @@ export function withObserved(outages: readonly Outage[], observations: readonly 
 function joined(outages: readonly Outage[]): Outage | undefined {
   const [first, last] = [outages[0], outages.at(-1)];
   if (first === undefined || last === undefined || first === last) return first;
-  const [shares, takeovers] = [outages.flatMap((each) => each.shares), outages.flatMap((each) => each.takeovers)];
-  return { ...first, endedMs: last.endedMs, to: last.to, measured: undefined, shares, takeovers };
+  const [charges, takeovers] = [outages.flatMap((each) => each.charges), outages.flatMap((each) => each.takeovers)];
+  return { ...first, endedMs: last.endedMs, to: last.to, measured: undefined, stage: last.stage, charges, takeovers };
 }
 
 function unlisted({ from, to }: Observation, { fromMs: beganMs, toMs: endedMs }: Period): Outage | undefined {
   if (from === undefined) return undefined;
-  const cause = { text: 'unknown', atMs: beganMs, isSymptom: true };
-  return { beganMs, endedMs, from, to: to ?? undefined, cause, shares: [], takeovers: [] };
+  const cause = { parts: [{ text: 'unknown' }], atMs: beganMs, isSymptom: true };
+  return { beganMs, endedMs, from, to: to ?? undefined, cause, charges: [], takeovers: [] };
 }
 
 /** An observer that left before the end knows no duration, and an estimate never replaces a measurement. */
@@ -96,23 +100,26 @@ function timed(outage: Outage, { isOver, durationFrom }: Observation, period: Pe
     : { ...outage, beganMs: period.fromMs, endedMs: period.toMs };
 }
 
-const renamed = (cause: Cause, text: string): Cause => (text === cause.text ? cause : { text, atMs: cause.atMs });
+function renamed(cause: Cause, text: string, texts: readonly string[] = [text]): Cause {
+  const stored = { parts: texts.map((each) => ({ text: each })), atMs: cause.atMs };
+  return names(stored, cause) && names(cause, stored) ? cause : stored;
+}
 
-function described(outage: Outage, { cause, failoverCause, prolongedBy = [], isOver }: Observation): Outage {
+function described(outage: Outage, observation: Observation): Outage {
+  const { cause, causeParts, failoverCause, failoverCauseParts, prolongedBy = [], isOver } = observation;
   if (cause === undefined) return outage;
-  const { takeovers } = outage;
-  const [first] = takeovers;
   const shares = prolongedBy.map(({ fault: text, phase, ms, effect }) => ({
-    text,
+    parts: [{ text }],
     phase: PHASES.find((each) => each === phase),
     ms,
     effect,
   }));
   return {
     ...outage,
-    cause: renamed(outage.cause, cause),
-    shares: isOver || outage.shares.length === 0 ? shares : outage.shares,
-    takeovers:
-      first && failoverCause ? takeovers.with(0, { ...first, cause: renamed(first.cause, failoverCause) }) : takeovers,
+    cause: renamed(outage.cause, cause, causeParts),
+    shares: isOver || outage.charges.length === 0 ? shares : outage.shares,
+    takeovers: outage.takeovers.map((each, index) =>
+      index === 0 && failoverCause ? { ...each, cause: renamed(each.cause, failoverCause, failoverCauseParts) } : each,
+    ),
   };
 }

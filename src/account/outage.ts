@@ -1,16 +1,21 @@
 /** An outage is a time in which a nameservice could not acknowledge a write. Times are those of the wall clock. */
 import type { Holdup, Phase } from './failover.js';
-import type { Cause, Promoted } from './takeover.js';
+import { causeText, names, partText, withParts, type Named } from './parts.js';
+import type { Stage } from './progress.js';
+import type { Cause, Period, Promoted } from './takeover.js';
 
 /** A fault that something waits for. */
-export interface Culprit extends Pick<Cause, 'text' | 'disturbanceIds'> {
+export interface Culprit extends Named {
   /** What it has left behind, if that is what is awaited: `nn2 aborted`. */
   readonly effect?: string | undefined;
 }
 
+/** In this period, the takeover could not advance with the fault in force, and could have without it. */
+export interface Charge extends Culprit, Period {}
+
 /** The time that one phase waited for one fault. Faults that block a step only together each have all of its time. */
 export interface Share extends Culprit {
-  /** Undefined if no failover was under way. */
+  /** Undefined outside the phases of the outage's last failover. */
   readonly phase: Phase | undefined;
   readonly ms: number;
 }
@@ -26,7 +31,11 @@ export interface Outage {
   readonly to?: string | undefined;
   /** What stopped the writes. */
   readonly cause: Cause;
-  readonly shares: readonly Share[];
+  readonly charges: readonly Charge[];
+  /** What an observer has stored. It replaces the charges. */
+  readonly shares?: readonly Share[] | undefined;
+  /** The failover that is running, while the outage lasts. */
+  readonly stage?: Stage | undefined;
   /** The first and the latest promotions during it. */
   readonly takeovers: readonly Promoted[];
 }
@@ -39,24 +48,35 @@ export const lengthOf = (outage: Outage, nowMs: number): number =>
 /** A fault that cost less than this is not named. The timers of a healthy cluster vary by as much. */
 export const NAMED_MS = 700;
 
-/** The faults that prolonged an outage, the longest first, each with its total and the phase that it delayed most. */
-export function holdupsOf({ shares, takeovers, endedMs }: Outage): readonly Share[] {
-  const longestFirst = (a: Share, b: Share): number => b.ms - a.ms;
-  const hasPhases = takeovers.length > 0 || endedMs === undefined;
-  const totals = new Map<string, Share>();
-  for (const share of shares.toSorted(longestFirst)) {
-    const longest = totals.get(share.text) ?? { ...share, phase: hasPhases ? share.phase : undefined, ms: 0 };
-    totals.set(share.text, { ...longest, ms: longest.ms + share.ms });
-  }
-  return [...totals.values()].filter(({ ms }) => ms >= NAMED_MS).sort(longestFirst);
+/** The phases of the last failover, after all the time before it. */
+function phasesOf({ stage, takeovers }: Outage): readonly (Period & Pick<Share, 'phase'>)[] {
+  const takeover = stage?.takeover ?? takeovers.at(-1);
+  const before = { phase: undefined, fromMs: -Infinity, toMs: takeover?.beganMs ?? Infinity };
+  if (takeover === undefined) return [before];
+  const ended = takeover.phases.map(({ phase, beganMs, endedMs }) => ({ phase, fromMs: beganMs, toMs: endedMs }));
+  const open = { phase: stage?.phase ?? 'serve', fromMs: takeover.ledger.beganMs, toMs: Infinity };
+  return [before, ...ended, ...(takeover.servedMs === undefined ? [open] : [])];
+}
+
+/** The faults that prolonged an outage, once for each phase, and the longest first. */
+export function holdupsOf(outage: Outage): readonly Share[] {
+  if (outage.shares !== undefined || outage.charges.length === 0) return outage.shares ?? [];
+  const shares: Share[] = [];
+  for (const { phase, ...period } of phasesOf(outage))
+    for (const { fromMs, toMs, ...culprit } of outage.charges) {
+      const ms = Math.min(toMs, period.toMs) - Math.max(fromMs, period.fromMs);
+      const at = shares.findIndex((each) => each.phase === phase && names(each, culprit));
+      if (ms > 0) shares[at < 0 ? shares.length : at] = { ...culprit, phase, ms: ms + (shares[at]?.ms ?? 0) };
+    }
+  return shares.filter(({ ms }) => ms >= NAMED_MS).sort((a, b) => b.ms - a.ms);
 }
 
 /** The stored form of `holdupsOf`. */
 export const prolongedBy = (outage: Outage): readonly Holdup[] =>
-  holdupsOf(outage).map(({ text, phase = null, ms }) => ({ fault: text, phase, ms: Math.round(ms) }));
+  holdupsOf(outage).map((each) => ({ fault: causeText(each), phase: each.phase ?? null, ms: Math.round(each.ms) }));
 
 /** The cause, and then the other faults that prolonged the outage. */
 export function causesOf(outage: Outage): readonly string[] {
-  const { text } = outage.cause;
-  return [text, ...holdupsOf(outage).flatMap((each) => (text.split(' and ').includes(each.text) ? [] : each.text))];
+  const others = holdupsOf(outage).filter((each) => !names(outage.cause, each));
+  return [causeText(outage.cause), ...withParts({}, others).parts.map(partText)];
 }

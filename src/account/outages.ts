@@ -1,13 +1,14 @@
 /** Follows the outages of a nameservice beside its account: when they begin and end, and what caused them. */
 import { SLOW_CALL_MS } from '../base/timer-report.js';
-import { charged, newCharges, type Charges, type Step } from './charges.js';
-import { aftermathOf } from './culprits.js';
-import { withOrigins, type Origins } from './origins.js';
-import { NAMED_MS, type Culprit, type Outage } from './outage.js';
-import { inForce, SAME_COMMAND_MS, since } from './reach.js';
+import { charged, type Interval } from './charges.js';
+import { NAMED_MS, type Outage } from './outage.js';
+import { causeText, withParts, type Named } from './parts.js';
+import { stageOf } from './progress.js';
+import { affectsPath, inForce, SAME_COMMAND_MS, since } from './reach.js';
+import { slowersOf, stallOf, type Stall } from './stall.js';
 import { activeZkfcOf, factsOf, memberOf, partsOf, type Account, type Disturbance } from './state.js';
-import { withParts, type Cause } from './takeover.js';
-import { delaysAnswer, slowersOf, stallOf, type Stall } from './write-path.js';
+import type { Cause } from './takeover.js';
+import { CLIENT } from './world.js';
 
 export interface Outages {
   /** Oldest first. */
@@ -15,12 +16,15 @@ export interface Outages {
   readonly open?: Open | undefined;
   /** The latest one as it was when it ended, even if it was too short to count. */
   readonly closed?: Open | undefined;
-  readonly origins: Origins;
   /** The number of older outages that were dropped from `ended`. */
   readonly dropped?: number | undefined;
 }
 
-interface Open extends Omit<Outage, 'shares'>, Charges {
+interface Open extends Outage {
+  /** The time of its latest entry. */
+  readonly chargedMs: number;
+  /** Charging is most of a fold's work, and a short outage names no fault. It is put off until the outage is long. */
+  readonly uncharged: readonly Interval[];
   /** So far, only slow calls have shown it. */
   readonly isSlow: boolean;
   /** The latest stall was a slow write. */
@@ -29,11 +33,9 @@ interface Open extends Omit<Outage, 'shares'>, Charges {
   readonly isOfFailover: boolean;
   /** The writer's longest wait that has ended during it. A write can be reported before the event that allowed it. */
   readonly gap?: Outage['measured'];
-  /** Set while its charges are put off: the last step, and the outage before that. */
-  readonly deferred?: { readonly open: Open; readonly origins: Origins; readonly step: Step } | undefined;
 }
 
-export const NO_OUTAGES: Outages = { ended: [], origins: new Map() };
+export const NO_OUTAGES: Outages = { ended: [] };
 
 /** Unless a fault or a transition stopped the writes, a shorter wait is no outage. */
 const LONG_MS = 2000;
@@ -47,43 +49,36 @@ const MOMENT_MS = 50;
 /** `after` is the account that the entry at `atMs` has made of `before`. */
 export function foldOutages(outages: Outages, before: Account, after: Account, atMs: number): Outages {
   if (before === after) return outages;
-  const origins = withOrigins(outages.origins, before, after, atMs, outages.open?.cause);
-  const known = origins === outages.origins ? outages : { ...outages, origins };
   // In this order, the stall of `before` is still remembered from the previous step.
   const [earlier, stall] = [stallOf(before), stallOf(after)];
   if (outages.open === undefined) {
     const from = before.active;
     const isNew = stall !== undefined && from !== undefined && earlier === undefined;
-    if (!isNew) return known;
-    const next = withBeginning(known, from, stall, atMs);
+    if (!isNew) return outages;
+    const next = withBeginning(outages, from, stall, atMs);
     return { ...next, open: followed(next.open, after, stall, atMs) };
   }
-  const step = { before, after, atMs, isLast: stall === undefined };
-  const open = followed(chargedIfLong(outages.open, outages.origins, step), after, stall, atMs);
-  return stall === undefined ? withEnd(known, open, after.active) : { ...known, open };
+  const open = followed(chargedUntil(outages.open, before, atMs), after, stall, atMs);
+  return stall === undefined ? withEnd(outages, open, after.active) : { ...outages, open };
 }
 
 /** The outage that is under way, with the time since the last entry. */
-export function openOutageOf({ open, origins }: Outages, account: Account, nowMs: number): Outage | undefined {
+export function openOutageOf({ open }: Outages, account: Account, nowMs: number): Outage | undefined {
   if (open === undefined || (open.isSlow && nowMs - open.beganMs < LONG_MS)) return undefined;
-  return chargedIfLong(open, origins, { before: account, after: account, atMs: nowMs, isLast: true });
+  return { ...chargedUntil(open, account, nowMs), stage: stageOf(account) };
 }
 
-/** Charging is most of a fold's work, and a short outage names no fault. It is put off until the outage is long. */
-function chargedIfLong(open: Open, origins: Origins, step: Step): Open {
-  const lengthMs = step.atMs - open.beganMs;
-  if (lengthMs < 0 || lengthMs >= NAMED_MS || open.shares.length > 0) return charged(caughtUp(open), origins, step);
-  return { ...open, chargedMs: Math.max(step.atMs, open.chargedMs), deferred: { open, origins, step } };
+const newCharges = (chargedMs: number) => ({ chargedMs, charges: [], uncharged: [] });
+
+function chargedUntil(open: Open, account: Account, toMs: number): Open {
+  if (toMs <= open.chargedMs) return open;
+  const uncharged = [...open.uncharged, { account, fromMs: open.chargedMs, toMs }];
+  if (toMs - open.beganMs < NAMED_MS) return { ...open, chargedMs: toMs, uncharged };
+  const charges = uncharged.reduce((all, interval) => charged(all, interval, open.cause), open.charges);
+  return { ...open, ...newCharges(toMs), charges };
 }
 
-function caughtUp(open: Open): Open {
-  if (open.deferred === undefined) return open;
-  const { open: earlier, origins, step } = open.deferred;
-  const { shares, attempted, blockers } = charged(caughtUp(earlier), origins, step);
-  return { ...open, shares: shares.map((each) => renamed(step.after, each)), attempted, blockers, deferred: undefined };
-}
-
-function renamed<T extends Culprit>(account: Account, culprit: T): T {
+function renamed<T extends Named>(account: Account, culprit: T): T {
   const parts = partsOf(account, culprit);
   return parts.length === culprit.disturbanceIds?.length ? withParts(culprit, parts) : culprit;
 }
@@ -102,9 +97,9 @@ function appended(outages: Outages, outage: Outage): Outages {
 }
 
 function withEnd(outages: Outages, open: Open, to: string | undefined): Outages {
-  const { beganMs, chargedMs: endedMs, from, cause, shares, takeovers, isSlow } = open;
+  const { beganMs, chargedMs: endedMs, from, cause, charges, takeovers, isSlow } = open;
   if (isSlow && endedMs - beganMs < LONG_MS) return { ...outages, open: undefined, closed: open };
-  const outage = { beganMs, endedMs, from, to, cause, shares, takeovers };
+  const outage = { beganMs, endedMs, from, to, cause, charges, takeovers };
   const next = { ...appended(outages, outage), open: undefined, closed: { ...open, gap: undefined } };
   const { gap } = open;
   const isEnd = gap !== undefined && to !== undefined && endedMs - gap.toMs <= MOMENT_MS;
@@ -118,22 +113,31 @@ function withMeasured(outages: Outages, last: Outage, fromMs: number, toMs: numb
   return { ...outages, ended: ended.with(-1, { ...last, measured }) };
 }
 
-function causeFrom(faults: readonly Disturbance[], atMs: number, symptom = 'unknown'): Cause {
+function causeFrom(faults: readonly Disturbance[], atMs: number, symptom?: string): Cause {
   const last = faults.at(-1);
-  if (last === undefined) return { text: symptom, atMs, isSymptom: true };
-  return withParts({ text: '', atMs: last.atMs, step: last.step }, faults);
+  if (last === undefined) return { parts: [{ text: symptom ?? 'unknown' }], atMs, isSymptom: true };
+  return withParts({ atMs: last.atMs, step: last.step }, faults);
+}
+
+/** The cause of a failover without the faults that were healed before the outage began, if anything remains. */
+function unhealed(account: Account, cause: Cause | undefined, beganMs: number): Cause | undefined {
+  if (cause?.disturbanceIds === undefined || cause.isSymptom) return cause;
+  const faults = partsOf(account, cause).filter(({ endedMs = Infinity }) => endedMs >= beganMs);
+  return faults.length === 0 ? undefined : withParts(cause, faults);
 }
 
 /** What the active NameNode shows of a fault that has left no event. */
 function symptomOf(account: Account): string | undefined {
   const { active, timers } = account;
-  const { isInSafeMode, isKeptSafe } = factsOf(account, active);
+  const { isActive, isSuperseded, isInSafeMode, isKeptSafe } = factsOf(account, active);
+  const end = inForce(account).find(({ role }) => role === active);
+  if (!isActive) return end?.isEffect ? causeText(end) : `${active} left the active state`;
+  if (isSuperseded) return `${active} lost the journal to a newer epoch`;
   if (isInSafeMode) return `${active} ${isKeptSafe ? 'was put in' : 'entered'} safe mode`;
   if (timers.some(({ role, timer }) => role === active && timer === 'journal-quorum'))
     return `${active} had no answer from a JournalNode majority`;
-  return timers.some(({ role, timer }) => role === activeZkfcOf(account) && timer === 'health-check')
-    ? `${active} stopped answering`
-    : undefined;
+  const isChecked = timers.some(({ role, timer }) => role === activeZkfcOf(account) && timer === 'health-check');
+  return isChecked ? `${active} stopped answering` : undefined;
 }
 
 function withBeginning(outages: Outages, from: string, stall: Stall, atMs: number): Outages & { readonly open: Open } {
@@ -156,19 +160,16 @@ function followed(open: Open, account: Account, stall: Stall | undefined, atMs: 
   // The signals of one command arrive one by one.
   const isNew =
     takeovers.length === 0 && (atMs - open.beganMs <= SAME_COMMAND_MS || (open.isSlow && open.isOfFailover));
-  const direct = (stall?.reasons ?? []).filter(({ isEffect }) => !isEffect);
-  const isUnexplained = direct.length === 0 && running?.cause.isSymptom === true && running.graceful !== true;
-  const faults = !isNew ? [] : isUnexplained ? aftermathOf(account, atMs) : direct;
+  const faults = isNew ? (stall?.reasons ?? []).filter(({ isEffect }) => !isEffect) : [];
   const isOfFailover = open.isOfFailover && faults.length === 0;
-  const own =
-    faults.length > 0 || (isNew && isOfFailover)
-      ? causeFrom(faults, atMs, symptomOf(account) ?? open.cause.text)
-      : open.cause;
+  const symptom = isNew && isOfFailover && stall !== undefined ? symptomOf(account) : undefined;
+  const own = faults.length > 0 || symptom !== undefined ? causeFrom(faults, atMs, symptom) : open.cause;
+  const inherited = isOfFailover ? unhealed(account, (takeovers[0] ?? running)?.cause, open.beganMs) : undefined;
   return {
     ...open,
     takeovers: takeovers.length > KEPT_TAKEOVERS ? takeovers.toSpliced(1, 1) : takeovers,
-    cause: (isOfFailover ? (takeovers[0] ?? running)?.cause : undefined) ?? renamed(account, own),
-    shares: open.shares.map((each) => renamed(account, each)),
+    cause: inherited ?? renamed(account, own),
+    charges: open.charges.map((each) => renamed(account, each)),
     isOfFailover,
     isWrite: stall === undefined ? open.isWrite : stall.isWrite === true,
     isSlow: open.isSlow && (stall === undefined || stall.slowSinceMs !== undefined),
@@ -179,7 +180,7 @@ function followed(open: Open, account: Account, stall: Stall | undefined, atMs: 
 export function isFromMemory({ open }: Outages, account: Account, atMs: number, by = open?.from): boolean {
   if (open === undefined || open.isSlow || open.takeovers.length > 0) return false;
   const active = memberOf(account, open.from);
-  if (active && since(account, open.beganMs).some((each) => each.kind === 'fault' && delaysAnswer(each, active)))
+  if (active && since(account, open.beganMs).some((each) => each.fault && affectsPath(each, CLIENT, [active])))
     return false;
   // The first write of the next active can be dated before its promotion.
   return by === open.from && atMs - open.beganMs > IN_FLIGHT_MS;
@@ -197,7 +198,7 @@ export function withWriterGap(outages: Outages, account: Account, fromMs: number
   const { ended, open } = outages;
   // The call that was slow has not kept the writer waiting.
   if (open?.isSlow && toMs - open.beganMs < LONG_MS)
-    return { ...outages, open: { ...open, beganMs: toMs, ...newCharges(toMs), deferred: undefined } };
+    return { ...outages, open: { ...open, beganMs: toMs, ...newCharges(toMs) } };
   if (open !== undefined) {
     const isLongest = open.gap === undefined || toMs - fromMs > open.gap.toMs - open.gap.fromMs;
     return isLongest ? { ...outages, open: { ...open, gap: { fromMs, toMs } } } : outages;
@@ -214,6 +215,6 @@ export function withWriterGap(outages: Outages, account: Account, fromMs: number
   const isFirst = account.last !== undefined && account.last.servedMs === undefined;
   if (isFirst && slowers.length === 0) return outages;
   const cause = causeFrom(slowers, fromMs);
-  const outage = { beganMs: fromMs, endedMs: toMs, measured: { fromMs, toMs }, cause, shares: [], takeovers: [] };
+  const outage = { beganMs: fromMs, endedMs: toMs, measured: { fromMs, toMs }, cause, charges: [], takeovers: [] };
   return appended(outages, { ...outage, from: active.id, to: active.id });
 }

@@ -4,7 +4,7 @@ import { SESSION_TIMEOUT } from '../base/timer-keys.js';
 import { causeOf, threatOf } from './cause.js';
 import type { FencingRun } from './failover.js';
 import { withSpan } from './ledger.js';
-import { inForce, isHalted, lockSilentSince } from './reach.js';
+import { inForce, isHalted } from './reach.js';
 import {
   activeZkfcOf,
   factsOf,
@@ -27,7 +27,7 @@ import {
   type Takeover,
 } from './takeover.js';
 import { book } from './waits.js';
-import { lacksJournal } from './write-path.js';
+import { fails, faultModelOf, lockSilentSince } from './world.js';
 
 /** A takeover that began with `cause`, with the waits since then. */
 export function takeoverFrom(account: Account, cause: Cause): Takeover {
@@ -258,6 +258,7 @@ export function activationRequested(account: Account, zkfc: string, atMs: number
   return withRunning(account, (running) => ({
     ...(isRepeat && !hasFenced ? running : endPhase(running, 'fence', atMs)),
     to,
+    breadcrumb: to,
     setback: running.setback?.step === 'fencing' ? undefined : running.setback,
   }));
 }
@@ -317,7 +318,7 @@ export function checkRestored(account: Account, atMs: number): Account {
   if (factsOf(account, lock?.zkfc).hasFailedCheck) return account;
   if (lock === undefined || lock.orphanedMs !== undefined || threatOf(account) !== undefined) return account;
   const nameNode = memberOf(account, active);
-  if (nameNode === undefined || !lacksJournal(account, nameNode, inForce(account))) return settled(account, atMs);
+  if (nameNode === undefined || !fails(faultModelOf(account).journalOf(nameNode))) return settled(account, atMs);
   // Without a journal it may abort before it answers its ZKFC. One timer of that call can follow another at once.
   const { answeredMs = Infinity } = factsOf(account, lock.zkfc);
   return answeredMs < atMs ? settled(account, answeredMs) : account;

@@ -2,23 +2,24 @@
 import type { FaultInForce } from '../base/fault.js';
 import { REPORT_LAG_MS } from './cause.js';
 import { withDisturbance, withEnded } from './disturbances.js';
+import { names, partText, type Change } from './parts.js';
 import { begin, vacated } from './phases.js';
 import { inForce } from './reach.js';
-import { injectedText, memberOf, nextDisturbanceIds, withFacts, type Account, type Injected } from './state.js';
+import { memberOf, nextDisturbanceIds, withFacts, type Account } from './state.js';
 import { book, bookForActive, checkEnsemble, endTimer } from './waits.js';
+import { blockersOf, culpritsOf, modelOf } from './world.js';
 
-export interface ProcessEnd {
-  readonly text: string;
-  readonly atMs: number;
-  /** The process ended by itself, so the cause is elsewhere. */
-  readonly isAbort?: boolean;
-  /** It reported a signal such as SIGTERM. */
-  readonly isStop?: boolean;
-  readonly injected?: Injected;
+/** What a role that has aborted was lacking. */
+function originsOf(account: Account, id: string): readonly number[] | undefined {
+  const [model, role] = [modelOf(account), memberOf(account, id)];
+  if (role?.kind === 'zkfc') return culpritsOf(model, model.session(role)).flatMap((each) => each.disturbanceIds);
+  const need = role && (role.kind === 'namenode' ? model.journalOf(role) : model.is('writable', role));
+  return need && blockersOf(model, need).flatMap((each) => each.disturbanceIds);
 }
 
-export function processEnded(account: Account, role: string, end: ProcessEnd): Account {
-  const { text, atMs, isAbort = false, isStop = false, injected } = end;
+export function processEnded(account: Account, role: string, part: Change, atMs: number): Account {
+  // A process that aborts ends by itself, so the cause is elsewhere.
+  const [isAbort, text] = [part.verb === 'aborted', partText(part)];
   const isDown = inForce(account).some((each) => each.role === role && each.kind === 'down');
   if (isDown && isAbort) return withFacts(account, role, { failedStartMs: atMs });
   if (memberOf(account, role) === undefined || isDown) return account;
@@ -42,14 +43,16 @@ export function processEnded(account: Account, role: string, end: ProcessEnd): A
   let next = forgetProcess(account, role, atMs);
   next = withDisturbance(
     isAbort ? noticed(next) : next,
-    { kind: 'down', role, text, atMs, isAbort, injected },
+    { kind: 'down', role, part, atMs, isAbort, origins: isAbort ? originsOf(account, role) : undefined },
     isInjected,
   );
   next = checkEnsemble(noticed(next), atMs);
   // A killed process can no longer be resumed, so from now on only the kill is awaited.
   if (isInjected) next = withEnded(next, atMs, (each) => each.role === role && each.kind === 'paused');
   if (role === active) return vacated(next, atMs);
-  return role === lock?.zkfc ? { ...next, lock: { orphanedMs: atMs, isStopped: isStop, ...lock } } : next;
+  return role === lock?.zkfc
+    ? { ...next, lock: { orphanedMs: atMs, isStopped: part.verb === 'stopped', ...lock } }
+    : next;
 }
 
 const powerFaultOf = (host: string): string => `power of ${host}`;
@@ -57,16 +60,15 @@ const powerFaultOf = (host: string): string => `power of ${host}`;
 /** If no process of the host was left to end, what remains of the fault is that the host answers nothing. */
 export function powerLost(account: Account, host: string, atMs: number): Account {
   const roles = account.members.filter((each) => each.host === host);
-  const injected: Injected = { verb: 'lost power', target: host };
-  const end = { injected, text: injectedText(injected), atMs };
-  const next = roles.reduce((each, { id }) => processEnded(each, id, end), account);
-  if (roles.length === 0 || inForce(next).some(({ text }) => text === end.text)) return next;
+  const part: Change = { verb: 'lost power', target: host };
+  const next = roles.reduce((each, { id }) => processEnded(each, id, part, atMs), account);
+  if (roles.length === 0 || inForce(next).some((each) => names(each, { parts: [part] }))) return next;
   const fault: FaultInForce = {
     id: powerFaultOf(host),
     fault: { type: 'cut', from: [host], to: ['*'] },
     sinceMs: atMs,
   };
-  return withDisturbance(next, { kind: 'fault', fault, ...end }, true);
+  return withDisturbance(next, { kind: 'fault', fault, part, atMs }, true);
 }
 
 export const powerRestored = (account: Account, host: string, atMs: number): Account =>
@@ -88,9 +90,8 @@ export function processStalled(
   host?: string,
 ): Account {
   if (memberOf(account, role) === undefined || inForce(account).some((each) => each.role === role)) return account;
-  const injected: Injected | undefined = kind === 'paused' ? { verb: kind, target: host ?? role } : undefined;
-  const text = injected === undefined ? `${role} stopped answering` : injectedText(injected);
-  return checkEnsemble(withDisturbance(account, { kind, role, text, atMs, injected }, kind === 'paused'), atMs);
+  const part: Change = { verb: kind === 'paused' ? kind : 'stopped answering', target: host ?? role };
+  return checkEnsemble(withDisturbance(account, { kind, role, part, atMs }, kind === 'paused'), atMs);
 }
 
 export function processRuns(account: Account, role: string, atMs: number): Account {

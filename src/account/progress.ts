@@ -2,20 +2,25 @@
 import { awaitedText } from '../base/event-text.js';
 import type { TimerName } from '../base/events.js';
 import type { Reach } from '../base/reachability.js';
+import { rememberLast } from '../base/remember-last.js';
 import { SESSION_TIMEOUT } from '../base/timer-keys.js';
-import { candidatesOf, hasQuorum, reachesJournal } from './candidates.js';
+import { all, answerOf, any, atMost } from '../takeover/tree.js';
 import { threatOf } from './cause.js';
 import { PHASES, type Phase } from './failover.js';
 import { takeoverFrom } from './phases.js';
-import { canWrite, inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
-import { activeZkfcOf, factsOf, membersOf, monitoredBy, type Account } from './state.js';
+import { inForce, isHalted } from './reach.js';
+import { activeZkfcOf, factsOf, membersOf, monitoredBy, type Account, type Member } from './state.js';
 import { isPast, type Setback, type Takeover } from './takeover.js';
-import { blockingTimer } from './waits.js';
+import { blockingTimer, mayLead } from './waits.js';
+import { fails, faultModelOf, lockSilentSince, modelOf, type Need } from './world.js';
 
-export interface Progress {
+export interface Stage {
   readonly takeover: Takeover;
   readonly phase: Phase;
   readonly phaseBeganMs: number;
+}
+
+export interface Progress extends Stage {
   /** False if the active NameNode is lost but nothing can replace it without a repair or a command. */
   readonly isUnderWay: boolean;
   /** It is not under way because ZooKeeper has no leader, but the links may still allow an election. */
@@ -39,7 +44,7 @@ export interface Wait {
 }
 
 /** Undefined while nothing threatens the active NameNode. Before the first symptom, healing the fault withdraws it. */
-export function progressOf(account: Account): Progress | undefined {
+export function stageOf(account: Account): Stage | undefined {
   const threat = account.running === undefined ? threatOf(account) : undefined;
   const takeover = threat === undefined ? account.running : takeoverFrom(account, threat);
   if (takeover === undefined) return undefined;
@@ -47,31 +52,50 @@ export function progressOf(account: Account): Progress | undefined {
   const phases = PHASES.slice(account.isAutomatic ? 0 : PHASES.indexOf('recover'));
   const next = phases.find((each) => !isPast(takeover, each)) ?? 'serve';
   const phase = next === 'detect' && lockSilentSince(account) !== undefined ? 'expire' : next;
-  const at = { takeover, phase, phaseBeganMs: takeover.ledger.beganMs };
-  const candidates = candidatesOf(account, takeover, 'maybe');
+  return { takeover, phase, phaseBeganMs: takeover.ledger.beganMs };
+}
+
+/** Without ZKFCs, only the NameNode that an operator has chosen can take over. */
+export const successorsOf = (account: Account, { to }: Takeover): readonly Member[] =>
+  membersOf(account, 'namenode').filter(({ id }) =>
+    account.isAutomatic ? !factsOf(account, id).isObserver : id === to,
+  );
+
+export const hasQuorum = (account: Account): boolean => !fails(faultModelOf(account).ensemble());
+
+export const progressOf = rememberLast((account: Account): Progress | undefined => {
+  const at = stageOf(account);
+  if (at === undefined) return undefined;
+  const { takeover } = at;
+  const { election, running, promotion } = modelOf(account);
+  // An attempt that is running can succeed although its ZKFC could not win another election.
+  const turnOf = (each: Member): Need =>
+    each.id === takeover.to && blockingTimer(account) !== undefined
+      ? all('turn', [each], running(each), atMost('unknown', election(each)))
+      : election(each);
+  const candidates = successorsOf(account, takeover).filter((each) => !fails(turnOf(each)));
   if (candidates.length === 0) return { ...at, isUnderWay: false, mayResume: false, chance: 'no' };
-  const reliable = candidatesOf(account, takeover, 'yes');
+  const reliable = candidates.filter((each) => answerOf(turnOf(each)) === 'yes');
   // Unreliable links count only while the ensemble has a leader, which shows that they work.
   const mayResume = account.leaderlessMs !== undefined && reliable.length === 0;
   const holder = account.lock && monitoredBy(account, account.lock.zkfc);
   const isTrying = holder !== undefined && takeover.to === holder && holder !== takeover.from;
   if (!isTrying && !mayResume && reliable.some(({ id }) => id === takeover.from) && mayStayActive(account, takeover))
     return { ...at, isUnderWay: false, mayResume, chance: 'maybe' };
+  const attempts = candidates.map((each) => all('attempt', [each], turnOf(each), promotion(each)));
+  const answer = answerOf(any('successor', [], ...attempts));
   // If an election takes long, the ZKFCs give up and abort.
-  const isSafe =
-    !needsElection(account) &&
-    reliable.some((each) => canWrite(inForce(account), each) && reachesJournal(account, each, 'yes'));
-  const chance = isSafe ? 'yes' : candidates.some((each) => reachesJournal(account, each, 'maybe')) ? 'maybe' : 'no';
+  const chance = answer === 'yes' && needsElection(account) ? 'maybe' : answer;
   const isLost = factsOf(account, takeover.from).isActive !== true || isHalted(inForce(account), takeover.from);
   const isContested = isLost && candidates.some(({ zkfc }) => !factsOf(account, zkfc).hasLeft);
   const isUnderWay = !mayResume && (reliable.length > 0 || isTrying || isContested || chance === 'no');
   return { ...at, isUnderWay, mayResume, chance };
-}
+});
 
 /** The followers of a leader that is frozen or cut off notice that only after a timeout. */
 function needsElection(account: Account): boolean {
   const { leader, leaderlessMs } = account;
-  return leaderlessMs !== undefined || (leader !== undefined && !quorumOf(account).some(({ id }) => id === leader));
+  return leaderlessMs !== undefined || (leader !== undefined && !mayLead(account, leader));
 }
 
 /** The old active is healthy and has not been asked to cede, so its ZKFC may win the lock back. */

@@ -1,7 +1,6 @@
 /** Separates the time that a failover waited for an operator from the time that its phases took. */
-import { hasQuorum } from './candidates.js';
-import { progressOf } from './progress.js';
-import { affectsRole, inForce, tippingPoint } from './reach.js';
+import { hasQuorum, progressOf } from './progress.js';
+import { affectsRole, inForce } from './reach.js';
 import { memberOf, type Account, type Disturbance } from './state.js';
 import type { Period } from './takeover.js';
 
@@ -49,7 +48,7 @@ export function withRepairWait(before: Account, after: Account, atMs: number): A
     return { ...after, last: { ...last, repairWaits } };
   }
   if (!isHeldUp(before)) return after;
-  const obstacle = tippingPoint(inForce(before), (disturbances) => isHeldUp({ ...before, disturbances }));
+  const obstacle = inForce(before).find((_, at, all) => isHeldUp({ ...before, disturbances: all.slice(0, at + 1) }));
   const fromMs = Math.max(progress.phaseBeganMs, obstacle?.atMs ?? -Infinity);
   return { ...after, repairWaits: extended(after.repairWaits, fromMs, atMs) };
 }

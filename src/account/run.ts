@@ -40,15 +40,17 @@ export interface RunStart {
   readonly before?: Observation | undefined;
   /** ZooKeeper's voters and groups, where `before` does not have them. */
   readonly ensemble?: Pick<Account, 'voters' | 'groups'> | undefined;
+  /** The ZKFCs' timeouts. They have reported them before the run began. */
+  readonly timeouts?: Account['timeouts'];
 }
 
 /** Evidence with equal times keeps its order. Of the time before the run, only faults and timers count. */
 export function accountOfRun(
   map: ClusterMap,
-  { startedAtMs, before, ensemble }: RunStart,
+  { startedAtMs, before, ensemble, timeouts }: RunStart,
   evidence: readonly Evidence[],
 ): RunFailovers {
-  let account: Account = { ...newAccount(map), settledMs: startedAtMs };
+  let account: Account = { ...newAccount(map), settledMs: startedAtMs, timeouts };
   if (before !== undefined) account = foldObservation(account, before);
   if (account.voters === undefined) account = { ...account, voters: ensemble?.voters, groups: ensemble?.groups };
   const zkfc = account.isAutomatic ? activeZkfcOf(account) : undefined;

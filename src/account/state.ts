@@ -6,6 +6,7 @@ import { isQuorum, type QuorumGroups } from '../base/quorum.js';
 import { rememberLast } from '../base/remember-last.js';
 import type { RunningConfig } from '../base/running-config.js';
 import type { Span } from './ledger.js';
+import type { Change } from './parts.js';
 import type { Cause, Period, Promoted, Takeover } from './takeover.js';
 
 export interface Member extends Pick<MappedRole, 'id' | 'kind' | 'host' | 'ports' | 'sid' | 'nameNodeId'> {
@@ -22,12 +23,7 @@ export interface Injection {
 }
 
 /** What a command did to a role, or to a whole host. */
-export interface Injected {
-  readonly verb: 'killed' | 'paused' | 'lost power';
-  readonly target: string;
-}
-
-export const injectedText = ({ verb, target }: Injected): string => `${target} ${verb}`;
+export type Injected = Change & { readonly verb: 'killed' | 'paused' | 'lost power' };
 
 /** A fault, or processes that do not run or answer. */
 export interface Disturbance extends Cause {
@@ -39,6 +35,8 @@ export interface Disturbance extends Cause {
   readonly isAbort?: boolean | undefined;
   /** The cluster ended the process by itself: it aborted, or was fenced. */
   readonly isEffect?: boolean;
+  /** The ids of the disturbances that made it abort. */
+  readonly origins?: readonly number[] | undefined;
   readonly injected?: Injected | undefined;
   /** The ZooKeeper server that led when it began. */
   readonly leader?: string | undefined;
@@ -87,9 +85,7 @@ export interface RoleFacts {
   readonly isActive?: boolean;
   /** Another NameNode has obtained a newer epoch since, so this one cannot commit edits. */
   readonly isSuperseded?: boolean;
-  /** When a NameNode last began its transition to active. */
-  readonly promotionMs?: number;
-  /** That transition has not ended. It continues even if the ZKFC has given up on it. */
+  /** A NameNode's transition to active has not ended. It continues even if the ZKFC has given up on it. */
   readonly isPromotionOpen?: boolean;
   readonly isObserver?: boolean;
   readonly isInSafeMode?: boolean;
@@ -103,8 +99,6 @@ export interface RoleFacts {
   readonly hasFailedCheck?: boolean;
   /** The latest health check of a ZKFC got no answer. */
   readonly isUnanswered?: boolean;
-  /** When a ZKFC last reported that it had lost the lock. */
-  readonly lockLostMs?: number;
   /** When a ZKFC began the fencing that it has not finished. That goes on even if it has lost the lock. */
   readonly fencingMs?: number | undefined;
   /** A ZKFC has asked its NameNode to become active since it took the lock. */
@@ -153,7 +147,7 @@ export interface Account {
   /** Their groups and weights, if they have any. */
   readonly groups?: QuorumGroups | undefined;
   /** The timeouts that a ZKFC has reported at its start. */
-  readonly timeouts?: RunningConfig['zkfc'];
+  readonly timeouts?: Partial<RunningConfig['zkfc']>;
   /** The latest waits, because a failover begins before its first symptom. */
   readonly spans: readonly Span[];
   /** Since the previous failover: the periods in which this one could not proceed until an operator acted. */

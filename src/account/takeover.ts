@@ -1,6 +1,7 @@
 /** A takeover is one failover while it is being recorded. Its phases are only ever appended. */
 import { PHASES, type Failover, type FailoverTimes, type FencingRun, type Phase } from './failover.js';
 import { newLedger, type Delay, type ExpiredTimer, type Ledger } from './ledger.js';
+import type { Named } from './parts.js';
 
 export interface Symptom {
   /**
@@ -18,11 +19,7 @@ export interface Symptom {
   readonly disturbanceIds?: readonly number[];
 }
 
-export interface Cause {
-  /** Such as `nn1 killed` or `m1 lost power`. */
-  readonly text: string;
-  /** The disturbances that `text` names. It can take several. */
-  readonly disturbanceIds?: readonly number[] | undefined;
+export interface Cause extends Named {
   readonly atMs: number;
   /** When its last part began, if that was after the failover had. */
   readonly lastPartMs?: number;
@@ -30,16 +27,10 @@ export interface Cause {
   readonly effectMs?: number | undefined;
   /** The step of a drill or campaign that injected it. */
   readonly step?: string | undefined;
-  /** No fault is known, and `text` describes the first symptom. */
+  /** No fault is known, and its one part is the first symptom. */
   readonly isSymptom?: boolean;
   /** The symptom for which it was chosen, if nothing known had to produce that. The true cause may yet be reported. */
   readonly guessedFrom?: Symptom | undefined;
-}
-
-/** The cause that names all of `parts`. The roles of one host can share a text. */
-export function withParts<T extends Pick<Cause, 'text' | 'disturbanceIds'>>(cause: T, parts: readonly Cause[]): T {
-  const text = [...new Set(parts.map((part) => part.text))].join(' and ');
-  return { ...cause, text, disturbanceIds: parts.flatMap(({ disturbanceIds = [] }) => disturbanceIds) };
 }
 
 export interface EndedPhase {
@@ -77,6 +68,8 @@ export interface Takeover {
   readonly from: string | undefined;
   /** The latest candidate, until `promotedMs` is set. */
   readonly to?: string | undefined;
+  /** The last candidate whose ZKFC has written its breadcrumb. */
+  readonly breadcrumb?: string | undefined;
   readonly beganMs: number;
   readonly cause: Cause;
   readonly phases: readonly EndedPhase[];

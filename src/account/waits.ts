@@ -3,11 +3,12 @@ import { awaitedText } from '../base/event-text.js';
 import type { TimerName } from '../base/events.js';
 import { CONNECT_RETRY_INTERVAL, isInTicks } from '../base/timer-keys.js';
 import { withSpan, type Span } from './ledger.js';
-import { inForce, isHalted, lockSilentSince, quorumOf } from './reach.js';
+import { inForce, isHalted } from './reach.js';
 import {
   activeZkfcOf,
   factsOf,
   formQuorum,
+  memberOf,
   votersOf,
   withFacts,
   withRunning,
@@ -15,6 +16,7 @@ import {
   type RunningTimer,
 } from './state.js';
 import { isPast } from './takeover.js';
+import { fails, faultModelOf, lockSilentSince } from './world.js';
 
 const KEPT_SPANS = 16;
 
@@ -29,6 +31,12 @@ const NESTING: readonly TimerName[] = [
   'rejoin-election',
   'safe-mode',
 ];
+
+/** Whether the ZooKeeper server runs and reaches a quorum. */
+export function mayLead(account: Account, id: string): boolean {
+  const server = memberOf(account, id);
+  return server !== undefined && !fails(faultModelOf(account).ledBy(server));
+}
 
 /** Whether the nameservice is waiting for this timer. An old active that was cut off runs timers that delay nothing. */
 function isBlocking(account: Account, { timer, role }: RunningTimer): boolean {
@@ -51,7 +59,7 @@ function isBlocking(account: Account, { timer, role }: RunningTimer): boolean {
     case 'safe-mode':
       return running === undefined && role === active;
     case 'leader-contact':
-      return needsZooKeeper(account) && quorumOf(account).some(({ id }) => id === role);
+      return needsZooKeeper(account) && mayLead(account, role);
   }
 }
 

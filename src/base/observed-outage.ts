@@ -16,6 +16,9 @@ export interface ObservedOutage {
   readonly cause: string;
   /** The cause of its first failover. Null without one. */
   readonly failoverCause: string | null;
+  /** The parts of those two, if they have several. Without this, a cause is one part. */
+  readonly causeParts?: readonly string[];
+  readonly failoverCauseParts?: readonly string[];
   readonly prolongedBy: readonly {
     readonly fault: string;
     readonly phase: string | null;

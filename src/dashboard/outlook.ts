@@ -1,7 +1,8 @@
 /** What may be said about a failover that has not finished. The panel and the playground's picture both use it. */
-import { stepCulprits } from '../account/culprits.js';
+import { stepCulprits } from '../account/awaited.js';
+import { causeText, names, withParts } from '../account/parts.js';
 import type { Progress } from '../account/progress.js';
-import { partsOf, type Account } from '../account/state.js';
+import type { Account } from '../account/state.js';
 import { isPast } from '../account/takeover.js';
 import { blockingTimer } from '../account/waits.js';
 import type { TimerName } from '../base/events.js';
@@ -29,11 +30,8 @@ const PROMOTION: readonly FindingId[] = ['journal-quorum', 'journal-unresolved',
 
 /** The faults in force, other than its cause, that the current step of a failover is waiting for. At most one text. */
 export function obstructionsOf(account: Account, progress: Progress): readonly string[] {
-  const own = partsOf(account, progress.takeover.cause).map(({ text }) => text);
-  const texts = stepCulprits(account, progress).flatMap(({ text, endedMs, isEffect }) =>
-    endedMs !== undefined || isEffect || own.includes(text) ? [] : text,
-  );
-  return texts.length === 0 ? [] : [[...new Set(texts)].join(' and ')];
+  const faults = stepCulprits(account, progress).filter((it) => !it.isEffect && !names(progress.takeover.cause, it));
+  return faults.length === 0 ? [] : [causeText(withParts({}, faults))];
 }
 
 export function outlookOf(scene: Scene, name: string, progress: Progress): Outlook {

@@ -1,6 +1,7 @@
 /** One failover in sentences. Durations and keys are left out: reports show them beside each phase. Pure. */
 import { REPORT_LAG_MS } from '../account/cause.js';
 import type { FencingRun } from '../account/failover.js';
+import { causeText } from '../account/parts.js';
 import type { Promoted, Takeover } from '../account/takeover.js';
 import { controllerOf, type ClusterMap } from '../base/cluster-map.js';
 import { durationText } from '../base/duration.js';
@@ -30,7 +31,7 @@ export function explainFailover(takeover: Promoted, run: RunEvents): readonly st
   const lock = winners.length === 0 ? '' : `${winners.join(' and then ')} acquired the lock.`;
   const isUnfenced = winners.length > 0 && from !== undefined && from !== to && find('FencingStarted').length === 0;
   // A step's text can end with its time, which is stated once.
-  const what = cause.step?.replace(/ at [\d.]+ m?s$/, '') ?? cause.text;
+  const what = cause.step?.replace(/ at [\d.]+ m?s$/, '') ?? causeText(cause);
   const { atMs, lastPartMs = atMs } = cause;
   const [first, last] = [atMs, lastPartMs].map((ms) => durationText(ms - run.startedAtMs));
   const isSpread = cause.step === undefined && lastPartMs - atMs >= REPORT_LAG_MS;

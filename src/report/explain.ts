@@ -1,4 +1,5 @@
 /** What happened in a run, in sentences drawn from its account and its events. Pure. */
+import { causeText } from '../account/parts.js';
 import type { Progress } from '../account/progress.js';
 import { outageOf, type RunFailovers } from '../account/run.js';
 import type { Promoted } from '../account/takeover.js';
@@ -31,7 +32,7 @@ export function explain(facts: ExplainFacts): readonly string[] {
 
 function explainHoldups(takeover: Promoted, facts: ExplainFacts): readonly string[] {
   const outage = outageOf(facts, takeover);
-  const costs = outage === undefined ? [] : furtherSentences(outage, takeover.cause.text);
+  const costs = outage === undefined ? [] : furtherSentences(outage, takeover.cause);
   return costs.length === 0 ? [] : [`During the outage, ${costs.join('; ')}.`];
 }
 
@@ -40,7 +41,7 @@ function explainUnfinished({ takeover, phase, isUnderWay }: Progress): readonly 
   const state = isUnderWay
     ? `The failover was still in its ${phaseWords(takeover, phase, false).name} phase.`
     : 'No failover was under way.';
-  const lost = from === undefined ? '' : ` from ${from} (${cause.text})`;
+  const lost = from === undefined ? '' : ` from ${from} (${causeText(cause)})`;
   const sentences = [`When the run ended, no NameNode had taken over${lost}. ${state}`, fencingText(fencing)].filter(
     (sentence) => sentence !== '',
   );

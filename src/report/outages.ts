@@ -1,6 +1,7 @@
 /** The list of outages as data, text and HTML. The dashboard uses the same words. Pure. */
 import type { Holdup, Phase } from '../account/failover.js';
 import { causesOf, holdupsOf, lengthOf, prolongedBy, startOf, type Outage, type Share } from '../account/outage.js';
+import { causeText, names, withParts, type Named } from '../account/parts.js';
 import { timesOf } from '../account/takeover.js';
 import { durationText } from '../base/duration.js';
 import { damageText, type FileDamage } from '../base/file-damage.js';
@@ -52,35 +53,31 @@ export function transitionText({ from, to, takeovers, endedMs }: Outage): string
 }
 
 /** One sentence for the faults that cost the same time in the same phase. `omitted` have been stated already. */
-export function holdupSentences(outage: Outage, omitted: readonly string[] = []): readonly string[] {
-  const groups = new Map<string, readonly string[]>();
-  for (const share of holdupsOf(outage).filter(({ text }) => !omitted.includes(text))) {
-    const cost = costText(share);
-    groups.set(cost, [...(groups.get(cost) ?? []), share.text]);
-  }
-  return [...groups].map(([cost, faults]) => `${faults.join(' and ')} ${cost}`);
+export function holdupSentences(outage: Outage, omitted: Named = { parts: [] }): readonly string[] {
+  const shares = holdupsOf(outage).filter((each) => !names(omitted, each));
+  const groups = Map.groupBy(shares, ({ phase, ms }) => `${phase} ${Math.round(ms / 1000)}`);
+  return [...groups.values()].flatMap(([first, ...rest]) =>
+    first === undefined ? [] : `${causeText(withParts({}, [first, ...rest]))} ${costText(first)}`,
+  );
 }
 
 function costText({ ms, phase, effect }: Share): string {
-  const what = phase === undefined ? 'stopped writes' : `held up ${PHASE_WORDS[phase].name}`;
+  const what = phase === undefined ? 'blocked progress' : `held up ${PHASE_WORDS[phase].name}`;
   return `${what} for about ${durationText(ms, 0)}${effect === undefined ? '' : ` (${effect})`}`;
 }
 
-/** A failover has a cause of its own if something else had stopped the writes already. */
+/** A failover has a cause of its own if something else had stopped the writes already, or if it was healed by then. */
 export function failoverNotes(outage: Outage): readonly string[] {
   const cause = outage.takeovers[0]?.cause;
-  const named = causesOf(outage).flatMap((text) => text.split(' and '));
-  const isOwn =
-    cause !== undefined && !cause.isSymptom && cause.text.split(' and ').some((text) => !named.includes(text));
-  return isOwn ? [`failover: ${cause.text}`] : [];
+  if (cause === undefined || cause.isSymptom) return [];
+  return names(withParts({}, [outage.cause, ...holdupsOf(outage)]), cause) ? [] : [`failover: ${causeText(cause)}`];
 }
 
 /** The faults that the headline of a failover or an outage does not name. Nothing if it had only one. */
-export const furtherSentences = (outage: Outage, cause: string): readonly string[] =>
-  holdupSentences(
-    outage,
-    holdupsOf(outage).every(({ text }) => cause.split(' and ').includes(text)) ? cause.split(' and ') : [cause],
-  );
+export function furtherSentences(outage: Outage, cause: Named): readonly string[] {
+  if (holdupsOf(outage).every((each) => names(cause, each))) return [];
+  return holdupSentences(outage, cause.parts.length === 1 ? cause : undefined);
+}
 
 /** Local time: `2026-11-25 16:59:02`. */
 export const startText = (wallMs: number): string => localTime(wallMs).slice(0, 19).replace('T', ' ');
@@ -110,7 +107,7 @@ export function outageCells(list: OutageList): readonly (readonly string[])[] {
     lengthText(outage, list),
     transitionText(outage),
     ...(isFederated ? [nameservice] : []),
-    [outage.cause.text, ...furtherSentences(outage, outage.cause.text), ...failoverNotes(outage)].join('; '),
+    [causeText(outage.cause), ...furtherSentences(outage, outage.cause), ...failoverNotes(outage)].join('; '),
   ]);
   return [['START', 'DURATION', 'TRANSITION', ...(isFederated ? ['NAMESERVICE'] : []), 'CAUSES'], ...rows];
 }
@@ -149,9 +146,9 @@ export function outageRecords({ outages, nowMs, isPolled }: OutageList): readonl
       isOver: outage.endedMs !== undefined,
       from: outage.from,
       to: outage.to ?? null,
-      cause: outage.cause.text,
+      cause: causeText(outage.cause),
       causes: causesOf(outage),
-      failoverCause: outage.takeovers[0]?.cause.text ?? null,
+      failoverCause: outage.takeovers[0] ? causeText(outage.takeovers[0].cause) : null,
       prolongedBy: prolongedBy(outage),
       phases:
         last === undefined

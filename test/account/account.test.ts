@@ -1,5 +1,6 @@
 /** The account on sequences that the simulator rarely or never produces. test/oracle compares it with the truth. */
 import { expect, test } from 'vitest';
+import { causeText } from '../../src/account/parts.js';
 import { foldWrite } from '../../src/account/account.js';
 import { progressOf, waitOf } from '../../src/account/progress.js';
 import { stepOf } from '../../src/account/steps.js';
@@ -27,6 +28,7 @@ import {
   waitEnded,
   waiting,
 } from './sequences.js';
+import { called } from './called.js';
 
 const PARTITION = [
   injected(0, cut('m1', 'm2 m3')),
@@ -87,7 +89,7 @@ test.each([
   ['zkfc1 lost the lock', [killed(0, 'zk3'), event(9, 'zkfc1', 'LockLost')]],
   ['zk2 killed and zk3 killed', [killed(0, 'zk2'), killed(5, 'zk3'), event(9000, 'zkfc1', 'LockLost')]],
 ])('the cause is "%s" (%#)', (text, entries) => {
-  expect(progressOf(accountAfter(...entries)).takeover.cause.text).toBe(text);
+  expect(causeText(progressOf(accountAfter(...entries)).takeover.cause)).toBe(text);
 });
 
 test.each([
@@ -104,7 +106,7 @@ test.each([
   ],
 ])('whichever process reports first, the cause is "%s" at %i (%#)', (text, beganMs, earlier, pair) => {
   for (const order of [pair, pair.toReversed()])
-    expect(accountAfter(...earlier, ...order).running).toMatchObject({ cause: { text }, beganMs });
+    expect(accountAfter(...earlier, ...order).running).toMatchObject({ cause: called(text), beganMs });
 });
 
 test.each([
@@ -123,7 +125,7 @@ test.each([
     ],
   ],
 ])('a disturbance that has ended is a cause only until the cluster has recovered: %s', (text, entries) => {
-  expect(accountAfter(...entries).running.cause.text).toBe(text);
+  expect(causeText(accountAfter(...entries).running.cause)).toBe(text);
 });
 
 test('a timer of an older recording, which does not say whether it expired, is not named', () => {

@@ -1,5 +1,6 @@
 /** Which fault a failover is blamed on, and when it is said to have begun. */
 import { describe, expect, test } from 'vitest';
+import { causeText } from '../../src/account/parts.js';
 import {
   aborted,
   accountAfter,
@@ -51,7 +52,7 @@ import {
 
 function causeAfter(...entries) {
   const takeover = progressAfter(...entries)?.takeover;
-  return takeover && `${takeover.cause.text} at ${takeover.beganMs}`;
+  return takeover && `${causeText(takeover.cause)} at ${takeover.beganMs}`;
 }
 
 /** Each row has the circumstances, the cause, and the events. */

@@ -1,5 +1,6 @@
 /** Which step of a drill a failover is attributed to. */
 import { expect, test } from 'vitest';
+import { causeText } from '../../src/account/parts.js';
 import {
   aborted,
   accountAfter,
@@ -71,15 +72,15 @@ test.each([
   ['has already caused a failover', 'graceful failover', on(), ceded(110), takeover(120), ceded(9000, 'zkfc2')],
 ])('a step that %s is not the cause, which is "%s"', (_, text, ...entries) => {
   const { cause } = progressAfter(entries).takeover;
-  expect([cause.text, cause.step]).toEqual([text, undefined]);
+  expect([causeText(cause), cause.step]).toEqual([text, undefined]);
 });
 
 test('a command is named by its step, and a kill by its effect', () => {
-  expect(accountAfter(on(), ceded(200)).running.cause.text).toBe('the step');
-  expect(accountAfter(on(), killed(200, 'nn1')).running.cause.text).toBe('nn1 killed');
+  expect(causeText(accountAfter(on(), ceded(200)).running.cause)).toBe('the step');
+  expect(causeText(accountAfter(on(), killed(200, 'nn1')).running.cause)).toBe('nn1 killed');
 });
 
 test('a kill by fencing is not the effect of a step', () => {
   const fenced = [released(0), locked(20), on(), waiting(900, 'zkfc2', SSH), gone(1000, 'nn1')];
-  expect(accountAfter(fenced).disturbances).toMatchObject([{ text: 'nn1 died', atMs: 1000 }]);
+  expect(accountAfter(fenced).disturbances).toMatchObject([{ parts: [{ verb: 'died', target: 'nn1' }], atMs: 1000 }]);
 });

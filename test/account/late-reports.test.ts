@@ -1,5 +1,6 @@
 /** A live lab reports an end after its first effects, and several processes report within the same millisecond. */
 import { expect, test } from 'vitest';
+import { causeText } from '../../src/account/parts.js';
 import { inForce } from '../../src/account/reach.js';
 import { partsOf } from '../../src/account/state.js';
 import { timesOf } from '../../src/account/takeover.js';
@@ -37,6 +38,7 @@ import {
   VACANT,
   waiting,
 } from './sequences.js';
+import { called } from './called.js';
 
 const standby = (wallMs) => became(wallMs, 'nn1', 'STANDBY', 'ACTIVE');
 const hostKill = (role) => killed(0, role, { host: 'm1' });
@@ -110,7 +112,7 @@ test.each([
   ['the session is closed after a failed check', 'nn1 failed its health check', 9, unanswered(9), locked(9), closed(9)],
   ['the session is closed after a kill', 'nn1 killed', 9, killed(9, 'nn1'), locked(9), closed(9)],
 ])('if %s, the cause is "%s" at %i', (_, text, beganMs, ...entries) => {
-  expect(progressAfter(entries).takeover).toMatchObject({ cause: { text }, beganMs });
+  expect(progressAfter(entries).takeover).toMatchObject({ cause: called(text), beganMs });
 });
 
 test.each([
@@ -122,7 +124,7 @@ test.each([
   ['graceful failover', 'a handover', [HANDED_OVER, takeover(20), killed(200, 'nn1')]],
   ['nn1 failed its health check', 'its return', [released(0), standby(9), takeover(20, 1), killed(200, 'nn1')]],
 ])('a finished failover has the cause "%s" if a kill follows %s', (text, _, entries) => {
-  expect(accountAfter(entries).last.cause.text).toBe(text);
+  expect(causeText(accountAfter(entries).last.cause)).toBe(text);
 });
 
 test("a drill's failover is graceful in either order of the request and its demotion", () => {
@@ -131,7 +133,7 @@ test("a drill's failover is graceful in either order of the request and its demo
     [standby(9), ceded(9)],
   ];
   const [first, second] = orders.map((events) => accountAfter(step(0, 'failover'), events).running);
-  expect(first).toMatchObject({ graceful: true, cause: { text: 'failover' } });
+  expect(first).toMatchObject({ graceful: true, cause: called('failover') });
   expect(second).toEqual(first);
 });
 
@@ -161,7 +163,7 @@ test.each([
 
 test('a cause names each of its disturbances, and repeats no text', () => {
   const named = (account) => [
-    account.running.cause.text,
+    causeText(account.running.cause),
     partsOf(account, account.running.cause).map(({ role }) => role),
   ];
   expect(named(accountAfter(killed(0, 'zkfc1'), killed(0, 'nn1')))).toEqual([
@@ -177,5 +179,5 @@ test('many faults that have ended neither grow the account nor displace one in f
   const [few, many] = [40, 60].map((length) => accountAfter(paused(0, 'zkfc1'), pauses(length)));
   expect(many.disturbances).toHaveLength(few.disturbances.length);
   expect(many.disturbances.at(-1)).toMatchObject({ atMs: 690, endedMs: 695 });
-  expect(inForce(many)).toMatchObject([{ text: 'zkfc1 paused' }]);
+  expect(inForce(many)).toMatchObject([called('zkfc1 paused')]);
 });

@@ -1,5 +1,6 @@
 /** What probes and observed states add to the events, and the account of a whole run. */
 import { describe, expect, test } from 'vitest';
+import { causeText } from '../../src/account/parts.js';
 import { waitOf } from '../../src/account/progress.js';
 import { accountOfRun, eventEvidence, writeEvidence } from '../../src/account/run.js';
 import { timesOf } from '../../src/account/takeover.js';
@@ -30,6 +31,7 @@ import {
   unprobed,
   VACANT,
 } from './sequences.js';
+import { called } from './called.js';
 
 const holds = (session) => seen(0, 'zkfc2', 'holds lock', session && { session });
 
@@ -66,7 +68,7 @@ test.each([
   ['silent', 'nn1 stopped answering', false],
 ])('an active that is seen %s is the cause "%s"', (state, text, isFinal) => {
   const lost = seen(100, 'nn1', state);
-  expect(progressAfter(lost).takeover).toMatchObject({ cause: { text }, beganMs: 100 });
+  expect(progressAfter(lost).takeover).toMatchObject({ cause: called(text), beganMs: 100 });
   expect(progressAfter(lost, seen(200, 'nn1', 'initializing')) !== undefined).toBe(isFinal);
 });
 
@@ -111,7 +113,7 @@ describe('a run', () => {
     const { finished, unfinished } = run({}, acks, back, restart, step(0, 'kill nn1', ['nn1']), FAILED_OVER);
     expect(finished).toMatchObject([
       { to: 'nn2', beganMs: 0, cause: { step: 'kill nn1' }, servedMs: 150 },
-      { to: 'nn1', beganMs: 1000, cause: { text: 'graceful failover' } },
+      { to: 'nn1', beganMs: 1000, cause: called('graceful failover') },
     ]);
     expect([finished[1].servedMs, unfinished]).toEqual([undefined, undefined]);
   });
@@ -123,7 +125,7 @@ describe('a run', () => {
   test('counts earlier faults and timers from its start', () => {
     const earlier = [injected(-9000, cut('zkfc1', 'nn1')), timedOut(-8000, 'zkfc1', HEALTH_CHECK)];
     const [{ cause, beganMs, phases }] = run({}, earlier, released(37_000), takeover(37_020)).finished;
-    expect([cause.text, beganMs]).toEqual(['link cut: zkfc1 ↔ nn1', 0]);
+    expect([causeText(cause), beganMs]).toEqual(['link cut: zkfc1 ↔ nn1', 0]);
     expect(phases[0].waits).toMatchObject([{ key: HEALTH_CHECK.key, waitedMs: 37_000 }]);
   });
 

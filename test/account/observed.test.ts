@@ -1,11 +1,12 @@
 /** How stored observations are laid over the outages that events show. */
 import { expect, test } from 'vitest';
+import { causeText } from '../../src/account/parts.js';
 import { observedOf, withObserved } from '../../src/account/observed.js';
 import { lengthOf, startOf } from '../../src/account/outage.js';
 
 const outage = (beganMs, endedMs, text = 'symptom') => ({
   ...{ beganMs, endedMs, from: 'nn1', to: endedMs && 'nn1' },
-  ...{ cause: { text, atMs: beganMs }, shares: [], takeovers: [] },
+  ...{ cause: { parts: [{ text }], atMs: beganMs }, charges: [], takeovers: [] },
 });
 const seen = (startMs, endMs, cause, more) => ({
   ...{ startMs, durationMs: endMs - startMs, durationFrom: 'writer', isOver: true, observer: 'run' },
@@ -13,7 +14,8 @@ const seen = (startMs, endMs, cause, more) => ({
 });
 const DASHBOARD = { observer: 'dashboard' };
 const ESTIMATE = { observer: 'dashboard', durationFrom: 'events' };
-const briefly = (each) => `${startOf(each)}${each.measured ? '+' : '~'}${lengthOf(each, 9000)} ${each.cause.text}`;
+const briefly = (each) =>
+  `${startOf(each)}${each.measured ? '+' : '~'}${lengthOf(each, 9000)} ${causeText(each.cause)}`;
 
 test.each([
   ['a measurement', [outage(300, 900)], [seen(100, 950, 'kill')], ['100+850 kill']],
@@ -54,10 +56,18 @@ test.each([
   expect(withObserved(once, observations).map(briefly)).toEqual(expected);
 });
 
+test('a cause keeps its parts when it is stored, and one that was stored without them is opaque', () => {
+  const parts = ['jn1', 'jn2'].map((target) => ({ verb: 'paused', target }));
+  const { causeParts, ...old } = observedOf({ ...outage(0, 900), cause: { parts } }, { observer: 'run' }, 0);
+  const partsAfter = (stored) => withObserved([outage(0, 900)], [stored])[0].cause.parts;
+  expect(partsAfter({ ...old, causeParts })).toEqual([{ text: 'jn1 paused' }, { text: 'jn2 paused' }]);
+  expect(partsAfter(old)).toEqual([{ text: 'jn1 paused and jn2 paused' }]);
+});
+
 test('the faults that prolonged an outage are stored with it', () => {
-  const shares = [{ text: 'zk1 paused', phase: 'elect', ms: 800.4, effect: 'zkfc2 aborted' }];
+  const charges = [{ parts: [{ verb: 'paused', target: 'zk1' }], fromMs: 0, toMs: 800.4, effect: 'zkfc2 aborted' }];
   const who = { nameservice: 'ns', observer: 'run' };
-  const stored = observedOf({ ...outage(0, 900, 'nn1 killed'), shares }, who, 0);
+  const stored = observedOf({ ...outage(0, 900, 'nn1 killed'), charges }, who, 0);
   expect(observedOf(withObserved([outage(100, 900)], [stored])[0], who, 0)).toEqual(stored);
   expect(stored.prolongedBy).toEqual([{ fault: 'zk1 paused', phase: null, ms: 800, effect: 'zkfc2 aborted' }]);
 });

@@ -1,7 +1,8 @@
 /** When an outage begins and ends, and which faults are charged with its time. */
 import { describe, expect, test } from 'vitest';
+import { causeText } from '../../src/account/parts.js';
 import { foldObservation, newAccount } from '../../src/account/account.js';
-import { holdupsOf, lengthOf } from '../../src/account/outage.js';
+import { causesOf, holdupsOf, lengthOf } from '../../src/account/outage.js';
 import { NO_OUTAGES } from '../../src/account/outages.js';
 import { phaseFactsOf, phaseSentence } from '../../src/account/sentences.js';
 import { endedStagesOf } from '../../src/account/stages.js';
@@ -24,7 +25,8 @@ const listAfter = (...entries) => ({
   nowMs: NOW_MS,
   isPolled: false,
 });
-const briefly = ({ outage }) => `${outage.beganMs}+${lengthOf(outage, NOW_MS)} ${outage.to}: ${outage.cause.text}`;
+const briefly = ({ outage }) =>
+  `${outage.beganMs}+${lengthOf(outage, NOW_MS)} ${outage.to}: ${causeText(outage.cause)}`;
 const acks = (...times) => times.map((wallMs) => ({ kind: 'acks', wallMs, tally: { fromMs: wallMs, toMs: wallMs } }));
 const slowCall = (fromMs, toMs, call = 'sendEdits') => waited(fromMs, toMs, 'nn1', { ...the.SEND_EDITS, call });
 const silent = (...roles) => roles.map((role) => the.seen(0, role, 'silent'));
@@ -112,7 +114,7 @@ test.each([
   ],
   [
     'a leader that is lost while a session runs out',
-    { 'm1 killed': ['expire', 20], 'zk3 killed': ['expire', 8] },
+    { 'm1 killed': ['expire', 20], 'zk3 killed': ['expire', 10] },
     ['nn1', 'zkfc1'].map((id) => killed(0, id, { host: 'm1' })),
     [killed(8000, 'zk3'), the.elected(8200, 'zk2', 'zk1'), the.expired(20_000, 'zk2'), takeover(20_010)],
   ],
@@ -127,8 +129,8 @@ test.each([
     [frozen(-900, 5000, 'zkfc2'), VACANT, takeover(5000)],
   ],
   [
-    'a winner that is killed late in a slow promotion',
-    { 'nn2 killed': ['recover', 9] },
+    'the time before a winner is killed',
+    {},
     [VACANT, locked(20), activating(70), killed(9000, 'nn2'), the.started(9100, 'nn1'), takeover(9200, 1, 9n)],
   ],
   [
@@ -143,7 +145,7 @@ test.each([
   ],
   [
     'a request that arrives long after a cut',
-    { 'link cut: zkfc2 ↔ nn2': ['recover', 7], '300 ms latency: nn2 ↔ jn1, jn2': ['recover', 6] },
+    { 'link cut: zkfc2 ↔ nn2': ['recover', 4], '300 ms latency: nn2 ↔ jn1, jn2': ['recover', 6] },
     [during(-9, 4000, cut('zkfc2', 'nn2')), SLOW_PROMOTION, the.promoting(7000)],
   ],
   [
@@ -163,28 +165,46 @@ test.each([
     event(9050, 'lab', 'RoleLaunched', { target: 'nn1' }),
   ],
   [
-    'a standby that is unfit when the lock becomes free',
-    { 'm1 killed': ['expire', 90], 'link cut: zkfc2 ↔ nn2': ['serve', 25] },
+    'the safe mode that remains after two repairs',
+    { 'm1 killed': ['expire', 60] },
     [BACK_IN_SAFE_MODE, during(-9, 64_000, cut('zkfc2', 'nn2'))],
   ],
   [
-    'a standby that has recovered long before the lock becomes free',
-    { 'm1 killed': ['expire', 90] },
-    [BACK_IN_SAFE_MODE, during(-9, 20_000, cut('zkfc2', 'nn2'))],
+    'a freeze during safe mode',
+    { 'm1 killed': ['expire', 60] },
+    [BACK_IN_SAFE_MODE, the.waiting(60_010, 'nn1', the.EXTENSION), frozen(70_000, 80_000, 'nn1')],
   ],
   [
     'a frozen server that keeps the other ZKFC from the election',
-    { 'm1 killed': ['expire', 90], 'zk1 paused': ['serve', 25] },
-    [BACK_IN_SAFE_MODE, frozen(64_000, 66_000, 'zk1'), disconnected(64_500, 'zkfc2')],
+    { 'zk1 paused': ['elect', 7] },
+    [frozen(-9, 9000, 'zk1'), VACANT, disconnected(6500, 'zkfc2'), takeover(7000)],
   ],
   [
-    'a frozen server that the other ZKFC does not use',
-    { 'm1 killed': ['expire', 90] },
-    [BACK_IN_SAFE_MODE, frozen(65_005, 66_000, 'zk1')],
+    'a frozen ZKFC whose health check would not have timed out yet',
+    { 'nn1 paused': ['expire', 10] },
+    [paused(0, 'nn1'), paused(100, 'zkfc1'), the.expired(10_000), takeover(10_010)],
   ],
   [
-    'a full disk that keeps a JournalNode down which is no longer needed',
-    { 'nn1 killed': ['recover', 30], 'jn2 killed': ['recover', 30], 'jn3 killed': ['recover', 30] },
+    'a cut that begins after the fencer was refused',
+    { 'nn1 killed': ['fence', 1] },
+    [VACANT, locked(20), the.fencing(20), the.timedOut(20, 'zkfc2', the.CONNECT_RETRY)],
+    [the.injected(30, cut('zkfc2', 'nn1')), activating(1020), promotion(1020)],
+  ],
+  [
+    'a cut that makes the fencer time out',
+    { 'nn1 killed': ['fence', 20], 'link cut: zkfc2 ↔ nn1': ['fence', 20] },
+    [VACANT, locked(20), the.fencing(20), the.timedOut(20, 'zkfc2', the.CONNECT)],
+    [the.injected(-9, cut('zkfc2', 'nn1')), activating(20_020), promotion(20_020)],
+  ],
+  [
+    'a winner that waits for a thread dump',
+    { 'link cut: zkfc2 ↔ nn2': ['fence', 15] },
+    [during(-9, 15_020, cut('zkfc2', 'nn2')), waited(0, 15_020, 'zkfc2', the.THREAD_DUMP)],
+    [VACANT, locked(20), activating(15_020), promotion(15_020)],
+  ],
+  [
+    'an abort, which stands for those of its causes that are still in force',
+    { 'nn1 killed': ['recover', 30], 'jn2 killed': ['recover', 30], 'disk full: jn2': ['recover', 30] },
     [killed(-9, 'jn2'), killed(-9, 'jn3'), the.injected(-5, the.disk('fullDisk', 'jn2')), VACANT, locked(20)],
     [
       activating(70),
@@ -204,13 +224,52 @@ test.each([
   ],
   [
     'two freezes that overlap',
-    { 'nn1 paused': [undefined, 5], 'jn1 paused': [undefined, 7], 'jn2 paused': [undefined, 7] },
+    { 'nn1 paused': [undefined, 5], 'jn1 paused': [undefined, 9], 'jn2 paused': [undefined, 9] },
     [frozen(0, 5000, 'nn1'), frozen(3000, 12_000, 'jn1'), frozen(3000, 12_000, 'jn2')],
   ],
 ])('%s: the time goes to %j', (_, expected, ...entries) => {
   const [{ outage }] = listAfter(entries).outages;
-  const named = holdupsOf(outage).map(({ text, phase, ms }) => [text, [phase, Math.round(ms / 1000)]]);
+  const named = holdupsOf(outage).map((each) => [causeText(each), [each.phase, Math.round(each.ms / 1000)]]);
   expect(Object.fromEntries(named)).toEqual(expected);
+});
+
+const POWER_LOSS = ['nn1', 'zkfc1'].map((id) => killed(0, id, the.POWER));
+const slowlyFenced = (lockMs, fenceMs) => [
+  [the.expired(lockMs), locked(lockMs), the.fencing(lockMs)],
+  [activating(lockMs + fenceMs), promotion(lockMs + fenceMs)],
+];
+
+test.each([
+  [20_000, 70_000],
+  [10_000, 15_000],
+  [30_000, 1000],
+])('a power loss is charged to each phase apart: %i and %i ms', (expire, fence) => {
+  const [{ prolongedBy }] = outageRecords(listAfter(POWER_LOSS, slowlyFenced(expire, fence)));
+  expect(Object.fromEntries(prolongedBy.map(({ phase, ms }) => [phase, ms]))).toEqual({ expire, fence });
+});
+
+test('the time before the last failover of an outage has no phase', () => {
+  const first = [POWER_LOSS, the.safeMode(-9, 'nn2', 'startup'), slowlyFenced(10_000, 15_000)];
+  const handover = [the.ceded(30_000, 'zkfc2'), the.became(30_005, 'nn2', 'STANDBY'), the.closed(30_010, 8n)];
+  const back = [the.started(29_000, 'nn1'), the.started(29_000, 'zkfc1'), takeover(30_020, 1, 9n)];
+  const [{ prolongedBy }] = outageRecords(listAfter(first, handover, back));
+  expect(prolongedBy).toEqual([{ fault: 'm1 lost power', phase: null, ms: 25_000 }]);
+});
+
+test.each([
+  ['a freeze of the ZKFC', 'zkfc1 paused', frozen(0, 11_000, 'zkfc1')],
+  ['a cut from ZooKeeper', 'link cut: zkfc1 ↔ zk1, zk2, zk3', during(0, 11_000, cut('zkfc1', 'zk1 zk2 zk3'))],
+  ['a restart of the ZKFC', 'zkfc1 killed', [killed(0, 'zkfc1'), the.started(11_000, 'zkfc1')]],
+])('%s that was healed before the outage is only the cause of its failover', (_, failoverCause, fault) => {
+  const demotion = [the.expired(10_000), the.became(12_000, 'nn1', 'STANDBY'), takeover(12_010)];
+  expect(outageRecords(listAfter(fault, demotion))).toMatchObject([
+    { cause: 'nn1 left the active state', failoverCause },
+  ]);
+});
+
+test('a stored cause is one part, whatever its text', () => {
+  const shares = ['a', 'a and b'].map((text) => ({ parts: [{ text }], ms: 900 }));
+  expect(causesOf({ cause: { parts: [{ text: 'a and b' }] }, shares })).toEqual(['a and b', 'a']);
 });
 
 describe('a failed promotion', () => {
@@ -289,7 +348,7 @@ describe('the list', () => {
       to: 'nn2',
       cause: 'nn1 killed',
     });
-    expect(first.prolongedBy).toEqual([{ fault: 'zk3 paused', phase: 'expire', ms: 20_950 }]);
+    expect(first.prolongedBy).toEqual([{ fault: 'zk3 paused', phase: 'expire', ms: 20_890 }]);
     expect(open).toMatchObject({ isOver: false, to: null, phases: null });
   });
 

@@ -19,9 +19,19 @@ export function keepOutages({ dir }: Lab, outages: readonly ObservedOutage[]): v
 
 function observedOutageOf(value: object): ObservedOutage | undefined {
   const outage = value as ObservedOutage;
-  const { nameservice, from, cause, startMs, durationMs, prolongedBy } = outage;
+  const {
+    nameservice,
+    from,
+    cause,
+    startMs,
+    durationMs,
+    prolongedBy,
+    causeParts = [],
+    failoverCauseParts = [],
+  } = outage;
   const isValid =
     [nameservice, from, cause, outage.to ?? '', outage.failoverCause ?? ''].every((text) => typeof text === 'string') &&
+    [causeParts, failoverCauseParts].every((all) => Array.isArray(all) && all.every((it) => typeof it === 'string')) &&
     [startMs, durationMs].every(Number.isFinite) &&
     Array.isArray(prolongedBy) &&
     prolongedBy.every((each) => typeof each?.fault === 'string' && Number.isFinite(each.ms));

@@ -1,5 +1,5 @@
 /** The failover or the problem that `subjectOf` has chosen, as plain data without prose, so that a page can word it. */
-import { stepCulprits } from '../../account/culprits.js';
+import { stepCulprits } from '../../account/awaited.js';
 import { PHASES, type Phase } from '../../account/failover.js';
 import { holdupsOf, type Outage } from '../../account/outage.js';
 import { frozenActiveOf, progressOf, waitOf, type Progress, type Wait } from '../../account/progress.js';
@@ -17,7 +17,7 @@ import type { Service } from '../history/clients.js';
 import { outageOfLast, waitedMsOf } from '../history/outages.js';
 import { servingOf } from '../history/service.js';
 import { roleIn } from '../history/status.js';
-import { obstructionsOf, outlookOf, type Outlook } from '../outlook.js';
+import { outlookOf, type Outlook } from '../outlook.js';
 import type { Scene } from '../scene.js';
 import { subjectOf, type Subject } from '../subject.js';
 import { replacedOf, type PictureReplaced } from './picture-replaced.js';
@@ -196,8 +196,7 @@ function withoutFailover(account: Account, outage: Outage, begun: Takeover | und
 
 /** The faults that `obstructionsOf` names, as typed values. */
 function obstructingCauses(account: Account, progress: Progress): readonly PictureCause[] {
-  if (obstructionsOf(account, progress).length === 0) return [];
-  const faults = stepCulprits(account, progress).filter(({ endedMs, isEffect }) => endedMs === undefined && !isEffect);
+  const faults = stepCulprits(account, progress).filter(({ isEffect }) => !isEffect);
   return otherThan(causesOf(account, progress.takeover), distinctCauses(faults));
 }
 

@@ -7,6 +7,7 @@ import { openRecording } from '../../recorder/recording.js';
 import type { RunMeta } from '../../recorder/run-file.js';
 import type { RunResult } from '../../report/result.js';
 import { PHASES, type FailoverTimes, type Failover } from '../../account/failover.js';
+import { causeText } from '../../account/parts.js';
 import type { History } from '../history/history.js';
 
 export interface ClusterRecording {
@@ -49,7 +50,7 @@ export async function recordCluster(
       if (last === undefined) return;
       const { from, to, cause, beganMs, promotedMs } = last;
       const times = { totalMs: promotedMs - beganMs, phases: NO_PHASES };
-      failovers.set(beganMs, { from, to, cause: cause.text, beganMs: beganMs - startedAtMs, times });
+      failovers.set(beganMs, { from, to, cause: causeText(cause), beganMs: beganMs - startedAtMs, times });
     },
     async finish(): Promise<void> {
       const result: RunResult = {

@@ -1,6 +1,7 @@
 /** The heading of a running, stalled or finished failover: who, for how long, and why. */
 import type { FailoverTimes } from '../../account/failover.js';
 import { lengthOf, type Outage } from '../../account/outage.js';
+import { causeText } from '../../account/parts.js';
 import { frozenActiveOf, type Progress } from '../../account/progress.js';
 import { timesOf, type Promoted } from '../../account/takeover.js';
 import { durationText } from '../../base/duration.js';
@@ -52,13 +53,13 @@ export function runningTitle(
   if (idle !== undefined) {
     // Nothing follows from what logs do not mention.
     const stalled = scene.replay?.incident === undefined ? idle : span('The logs show no takeover', 'strong');
-    return { heading: [stalled], cause: span(`${agoText(nowMs, cause.atMs)}: ${cause.text}`), writer };
+    return { heading: [stalled], cause: span(`${agoText(nowMs, cause.atMs)}: ${causeText(cause)}`), writer };
   }
   const title = activityText(outlook, from, roleIn(history.status, to)?.state === 'running' ? to : undefined);
   const elapsed = durationText(Math.max(0, nowMs - beganMs), isPolled(scene) ? 0 : 1);
   return {
     heading: [span(title, 'bad'), span(`${elapsed} so far`, 'strong')],
-    cause: span(`cause: ${cause.text}`),
+    cause: span(`cause: ${causeText(cause)}`),
     writer,
   };
 }
@@ -108,7 +109,7 @@ export function finishedTitle(scene: Scene, service: Service, last: Promoted): T
       span(to === from ? `${from} became active again` : `Failover ${from} → ${to}`, 'good'),
       span(isPolled(scene) ? polled : durationText(totalMs), 'strong'),
     ],
-    cause: span(`cause: ${cause.text}`),
+    cause: span(`cause: ${causeText(cause)}`),
     writer: writer !== undefined && span(writer),
   };
 }

@@ -1,5 +1,6 @@
 /** The Outages view: every outage, the latest first, and a page for each. */
 import { causesOf, lengthOf, startOf, type Outage } from '../../account/outage.js';
+import { causeText, names } from '../../account/parts.js';
 import { repairMsIn } from '../../account/repairs.js';
 import type { Account } from '../../account/state.js';
 import { durationText } from '../../base/duration.js';
@@ -106,7 +107,7 @@ function outagePage(
   const head = detailPage(width, `Outage at ${startText(startOf(outage))}`, [
     ['Duration', lengthText(outage, list), BASIS_TEXTS[basisOf(outage, list.isPolled)]],
     ['Transition', transitionText(outage)],
-    ['Cause', outage.cause.text],
+    ['Cause', causeText(outage.cause)],
     ['Faults', holdups.length === 0 ? undefined : holdups.join('\n')],
   ]);
   if (account === undefined || list.isPolled) return head;
@@ -118,7 +119,7 @@ function outagePage(
       ...phaseItems(scene, finishedStages(account, each), width),
       ...operatorItems(account, repairMsIn(repairWaits, beganMs, ledger.beganMs), width),
     ];
-    const own = cause.text === outage.cause.text ? '' : `  cause: ${cause.text}`;
+    const own = names(outage.cause, cause) ? '' : `  cause: ${causeText(cause)}`;
     return [[], ...wrap([span(title, 'strong'), span(own)], width), ...fitItems(items, Infinity).lines];
   });
   return [...head, ...failovers];

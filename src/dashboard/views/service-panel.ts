@@ -1,5 +1,6 @@
 /** What the failover panel states about one nameservice: the subject that `subjectOf` has chosen. */
 import { lengthOf } from '../../account/outage.js';
+import { causeText } from '../../account/parts.js';
 import { repairMsIn } from '../../account/repairs.js';
 import { setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
 import { timeLeftOf, type Bound, type TimeLeft } from '../../account/time-left.js';
@@ -146,7 +147,7 @@ function finishedPanel(
   const { account } = service;
   const { heading, writer, cause } = finishedTitle(scene, service, last);
   const outage = outageOfLast(service, scene.observed);
-  const holdups = outage === undefined ? [] : furtherSentences(outage, (outage.takeovers.at(-1) ?? last).cause.text);
+  const holdups = outage === undefined ? [] : furtherSentences(outage, (outage.takeovers.at(-1) ?? last).cause);
   const repairMs = repairMsIn(last.repairWaits, last.beganMs, last.ledger.beganMs);
   const old = rolesOfKind(scene.history.status, 'namenode', name).filter(({ id }) => id === last.from);
   return {
@@ -192,11 +193,11 @@ function outagePanel(
   return {
     isUrgent: false,
     heading: [span('Outage', 'good'), span(basis === 'polls' ? `about ${length}` : length, 'strong')],
-    details: [{ topic: 'cause', text: span(`cause: ${cause.text}`) }],
+    details: [{ topic: 'cause', text: span(`cause: ${causeText(cause)}`) }],
     age: agoText(scene.nowMs, endedMs),
     items: [
       textItem('cause', [span(`${from} stayed active. The duration was ${BASIS_TEXTS[basis]}.`)], width),
-      ...holdupItems(furtherSentences(outage, cause.text), width),
+      ...holdupItems(furtherSentences(outage, cause), width),
       ...clientItems(service, width),
     ],
   };

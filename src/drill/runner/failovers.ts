@@ -1,14 +1,15 @@
 /** Collects the evidence of a drill's run, and derives its failovers and its explanation. */
 import type { ExpiredTimer } from '../../account/ledger.js';
 import { prolongedBy } from '../../account/outage.js';
-import { accountOfRun, eventEvidence, outageOf, writeEvidence, type Evidence } from '../../account/run.js';
+import { accountOfRun, eventEvidence, outageOf, writeEvidence } from '../../account/run.js';
+import type { Evidence, RunStart } from '../../account/run.js';
 import { withUnknownPhases } from '../../account/failover.js';
 import { failoverOf } from '../../account/takeover.js';
 import type { Arena } from '../../arena/arena.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
 import type { FaultInForce, Party } from '../../base/fault.js';
 import type { ObservedOutage } from '../../base/observed-outage.js';
-import { isInTicks, SESSION_TIMEOUT } from '../../base/timer-keys.js';
+import { HEALTH_TIMEOUT, isInTicks, SESSION_TIMEOUT, THREAD_DUMP_TIMEOUT } from '../../base/timer-keys.js';
 import { OVERLAYS } from '../../config/profile.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import { explain } from '../../report/explain.js';
@@ -75,7 +76,7 @@ export class RunAccount {
       ...this.#evidence.map((each) => withKill(each, killed)),
       ...acknowledged.map(writeEvidence),
     ].filter(({ wallMs }) => wallMs <= endedAtMs);
-    const account = accountOfRun(map, { startedAtMs, before }, evidence);
+    const account = accountOfRun(map, { startedAtMs, before, timeouts: this.#timeouts() }, evidence);
     const events = this.#story.events.filter(({ wallMs }) => wallMs >= startedAtMs && wallMs <= endedAtMs);
     const ends = this.#story.ends.filter(({ atMs }) => atMs >= 0 && atMs <= runMs);
     return {
@@ -100,11 +101,20 @@ export class RunAccount {
       .filter(({ lengthMs }) => lengthMs > CALM_MS)
       .map(({ sinceMs, lengthMs }): Evidence => ({ kind: 'gap', fromMs: sinceMs, wallMs: sinceMs + lengthMs }));
     const seen = [...evidence.filter(({ kind }) => kind !== 'injection'), ...waits];
-    const { outages, finished } = accountOfRun(map, { startedAtMs, before }, seen);
+    const { outages, finished } = accountOfRun(map, { startedAtMs, before, timeouts: this.#timeouts() }, seen);
     const activeAt = (wallMs: number): string =>
       finished.findLast(({ promotedMs }) => promotedMs <= wallMs)?.to ?? before?.active ?? 'unknown';
     const endedAtMs = startedAtMs + runMs;
     return outagesOfRun(outages, { nameservice: map.nameservice, endedAtMs, gaps, client, activeAt });
+  }
+
+  #timeouts(): RunStart['timeouts'] {
+    const [sessionTimeoutMs, healthTimeoutMs, threadDumpTimeoutMs] = [
+      SESSION_TIMEOUT,
+      HEALTH_TIMEOUT,
+      THREAD_DUMP_TIMEOUT,
+    ].map((key) => this.#conf.getTimeMs(key));
+    return { sessionTimeoutMs, healthTimeoutMs, threadDumpTimeoutMs };
   }
 
   #sourceOf({ key, valueMs }: ExpiredTimer): string {

@@ -56,7 +56,7 @@ export function accountAt(scene: Scene, { startMs }: Period): Account {
     active,
     lock: isLocked ? { zkfc: zkfcOf(active ?? ''), session: lockSessionOf(scene, startMs) } : undefined,
     leader: leaderAt(daemons, startMs)?.id,
-    running: newTakeover(active, { text: 'incident', atMs: startMs }, startMs),
+    running: newTakeover(active, { parts: [{ text: 'incident' }], atMs: startMs }, startMs),
   };
 }
 
