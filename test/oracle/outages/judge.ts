@@ -1,8 +1,11 @@
 /**
- * Judges the list of outages against independent writers, and the faults that it names against runs of the same seed
- * without them.
+ * Judges the list of outages against independent writers, and the faults that it names against experiments. A fault
+ * prolonged a wait if the takeover could not advance with it in force, and could have without it. An experiment repeats
+ * the run with some faults left out, or repaired at the start of the wait.
  */
+import { mappedRoles } from '../../../src/base/cluster-map.js';
 import { WRITE_EVERY_MS } from '../writers.mjs';
+import { milestoneAt, passedMsOf, PHASES_AT, waitsIn } from './waits.js';
 
 /** A writer misses up to two attempts at each end of an outage. */
 const STEP_MS = 5 * WRITE_EVERY_MS;
@@ -10,9 +13,10 @@ const STEP_MS = 5 * WRITE_EVERY_MS;
 const CALL_MS = 2000 + STEP_MS;
 /** Two runs of a seed differ by this much once they have drawn different random numbers. */
 const NOISE_MS = 200;
-/** In a longer gap, the writer has missed an attempt. */
-const MISSED_MS = 1.5 * WRITE_EVERY_MS;
-const [VARIANTS, VARIANTS_OF_RACE, REPEATS] = [8, 64, 3];
+/** A fault that held up a wait for longer must be named. */
+const MUST_NAME_MS = 2000;
+/** Runs with other random numbers, which show whether those decide a verdict. */
+const VARIANTS = [1, 2, 3];
 
 /** The periods without an acknowledgement. */
 export function gapsOf({ acks, startMs, endMs }, leastMs = STEP_MS) {
@@ -44,105 +48,8 @@ export function* complaintsAboutList(run, listed) {
   }
 }
 
-/** How much of the period a run had no service. */
-const downMsIn = (run, period, leastMs) =>
-  gapsOf(run, leastMs).reduce((sum, gap) => sum + Math.max(0, overlapMs(gap, period)), 0);
-
 const subsetsOf = ([first, ...rest]) =>
   first === undefined ? [[]] : subsetsOf(rest).flatMap((some) => [some, [first, ...some]]);
-
-/** Whether another fault would have caused the same wait. */
-async function isRedundant(run, fault, gap, runWithout) {
-  const others = run.injected.filter((each) => each !== fault);
-  const targetsOf = ({ names }) =>
-    names.filter((name) => /^(nn|zk|jn)\w+ /.test(name)).map((name) => name.split(' ')[0]);
-  if (others.some((other) => targetsOf(other).some((id) => targetsOf(fault).includes(id)))) return true;
-  // Without it, the wait was for fencing. Only an attempt shows whether that works, and this run may not have had one.
-  const { fences } = await runWithout([fault.index]);
-  const repairs = others.flatMap(({ index }) => run.startMs + run.drawn.faults[index].untilMs || []);
-  const elected = run.entries.findLast(({ event, wallMs }) => event?.type === 'LockCreated' && wallMs < gap.toMs);
-  const isLast = (atMs) => [gap.toMs, elected?.wallMs].some((endMs) => Math.abs(atMs - endMs) < STEP_MS);
-  const ends = [run.startMs + run.drawn.repairMs, ...repairs.filter(isLast)];
-  if (fences.some(({ fromMs, toMs }) => fromMs < gap.toMs && ends.some((atMs) => fromMs < atMs && atMs < toMs)))
-    return true;
-  // A failover can be over between two writes.
-  const { acks } = await runWithout(others.map(({ index }) => index));
-  const isDuring = ({ atMs }) => atMs > gap.fromMs && atMs < gap.toMs;
-  if (acks.some((ack, at) => isDuring(ack) && ack.by !== acks[at - 1].by)) return true;
-  for (const gone of subsetsOf(others.map(({ index }) => index)).slice(1)) {
-    const [withIt, withoutIt] = [await runWithout(gone), await runWithout([...gone, fault.index])];
-    if (downMsIn(withIt, gap, MISSED_MS) - downMsIn(withoutIt, gap, MISSED_MS) > NOISE_MS) return true;
-  }
-  return false;
-}
-
-/**
- * A fault whose repair would have ended the outage was awaited, even if another would have taken its place. It is
- * repaired in the middle of the outage, and together with each fault that ends before it.
- */
-async function wasAwaited({ startMs, drawn }, { index, atMs }, gap, runWithout, isShorter) {
-  const [fromMs, toMs] = [Math.max(gap.fromMs, atMs) - startMs, gap.toMs - startMs];
-  const lastMs = Math.min(toMs, drawn.faults[index].untilMs ?? Infinity);
-  const ends = drawn.faults.map(({ untilMs }) => untilMs).filter((ms) => fromMs < ms && ms < lastMs);
-  for (const untilMs of [Math.round((fromMs + toMs) / 2), ...ends])
-    if (isShorter(downMsIn(await runWithout([], 0, { index, untilMs }), gap))) return true;
-  return false;
-}
-
-/**
- * A fault that has moved the active role before this outage has also decided which NameNode meets the other faults. So
- * it is judged by a repair at that NameNode's first write, which must shorten the outage exactly if it is named.
- * One that was over before the outage need not be named.
- */
-async function isRightAfterMove(run, fault, gap, runWithout, isNamed) {
-  const activeIn = ({ acks }) => acks.findLast(({ atMs }) => atMs <= gap.fromMs)?.by;
-  if (activeIn(run) === activeIn(await runWithout([fault.index]))) return false;
-  if (!isNamed && run.startMs + run.drawn.faults[fault.index].untilMs < gap.fromMs) return true;
-  const first = run.acks.find(({ by, atMs }) => by === activeIn(run) && atMs > fault.atMs);
-  if (!(first?.atMs <= gap.fromMs)) return false;
-  const repair = { index: fault.index, untilMs: Math.ceil(first.atMs - run.startMs) };
-  const savedMs = gap.toMs - gap.fromMs - downMsIn(await runWithout([], 0, repair), gap);
-  return isNamed ? savedMs > NOISE_MS : savedMs <= STEP_MS;
-}
-
-/**
- * A fault can bring the election forward, to a time when a standby's ZKFC has not yet noticed another fault. No step
- * waits for it then, so a repair at that election leaves the outage as it is.
- */
-async function hasOnlyHastenedElection(run, fault, gap, runWithout, isShorter) {
-  const electionIn = ({ fences }) => fences.find(({ fromMs }) => fromMs > gap.fromMs)?.fromMs ?? Infinity;
-  const [electionMs, laterMs] = [electionIn(run), electionIn(await runWithout([fault.index]))];
-  if (!(fault.atMs < electionMs && electionMs + NOISE_MS < laterMs && laterMs < gap.toMs)) return false;
-  const repair = { index: fault.index, untilMs: Math.ceil(electionMs - run.startMs) };
-  return !isShorter(downMsIn(await runWithout([], 0, repair), gap));
-}
-
-/** The old active can serve again while it is being fenced. An earlier delay of that failover is listed only once. */
-function isListedEarlier({ fences }, { names }, gap, listed) {
-  const earlier = listed.findLast(({ toMs }) => toMs <= gap.fromMs);
-  const spansBoth = ({ fromMs, toMs }) => fromMs < earlier?.toMs && toMs > gap.fromMs;
-  return fences.some(spansBoth) && names.some((name) => earlier.causes.includes(name));
-}
-
-/**
- * Which ZKFC wins a free lock, and which server a ZKFC talks to, depends on random numbers that any fault shifts. So a
- * verdict is due to chance if the run without the fault contradicts it with other random numbers. If the run with all
- * faults does not repeat its own outcome, that outcome may be rare, and it takes more runs to meet it.
- */
-async function isChance(run, fault, gap, runWithout, holds) {
-  async function someVariant(without, count, matches) {
-    for (let variant = 1; variant <= count; variant++) {
-      const other = await runWithout(without, variant);
-      const shift = other.startMs - run.startMs;
-      if (matches(downMsIn(other, { fromMs: gap.fromMs + shift, toMs: gap.toMs + shift }))) return true;
-    }
-    return false;
-  }
-  const isContradicted = (count) => someVariant([fault.index], count, (ms) => !holds(ms));
-  if (await isContradicted(VARIANTS)) return true;
-  const isRace = await someVariant([], REPEATS, (ms) => holds(ms) !== holds(gap.toMs - gap.fromMs));
-  return isRace && isContradicted(VARIANTS_OF_RACE);
-}
 
 /** The gaps on both sides of a write that has slipped through are one outage. */
 function joinedGapsOf(run, listed) {
@@ -156,36 +63,173 @@ function joinedGapsOf(run, listed) {
   return joined;
 }
 
-/**
- * `listed` also has `causes`. `runWithout(indexes, variant, repair)` repeats the run. `onChance` receives what is
- * excused.
- */
-export async function* complaintsAboutFaults(run, listed, runWithout, onChance = () => {}) {
-  for (const gap of joinedGapsOf(run, listed)) {
-    const own = listed.filter((each) => overlapMs(each, gap) > 0);
-    if (own.length === 0) continue;
-    const named = own.flatMap(({ causes }) => causes.flatMap((text) => text.split(' and ')));
-    const lengthMs = gap.toMs - gap.fromMs;
-    const isShorter = (ms) => lengthMs - ms > Math.max(2000, lengthMs / 4);
-    const isUnchanged = (ms) => lengthMs - ms <= NOISE_MS;
-    for (const text of new Set(named))
-      if (!run.injected.some(({ names }) => names.includes(text)))
-        yield `${textOf(run, gap)}: "${text}" is named, and is no injected fault`;
-    for (const fault of run.injected) {
-      const withoutMs = downMsIn(await runWithout([fault.index]), gap);
-      // The name of its host can be that of another fault.
-      const isOwn = (name) => name === fault.names[0] || run.injected.every(({ names }) => names[0] !== name);
-      const isNamed = fault.names.some((name) => named.includes(name) && isOwn(name));
-      const isWrong = isNamed ? isUnchanged : isShorter;
-      if (!isWrong(withoutMs) || (!isNamed && isListedEarlier(run, fault, gap, listed))) continue;
-      if (isNamed && (await isRedundant(run, fault, gap, runWithout))) continue;
-      if (await isRightAfterMove(run, fault, gap, runWithout, isNamed)) continue;
-      if (isNamed && (await wasAwaited(run, fault, gap, runWithout, isShorter))) continue;
-      if (!isNamed && (await hasOnlyHastenedElection(run, fault, gap, runWithout, isShorter))) continue;
-      const wrong = isNamed ? 'is named, and changes nothing' : `cost ${Math.round(lengthMs - withoutMs)} ms, unnamed`;
-      const complaint = `${textOf(run, gap)}: "${fault.names[0]}" ${wrong}`;
-      if (await isChance(run, fault, gap, runWithout, isWrong)) onChance(complaint);
-      else yield complaint;
+/** The injected faults that a name can mean. The name of a role's host can also be another fault's own. */
+function faultsCalled({ injected }, name) {
+  const own = injected.filter(({ names }) => names[0] === name);
+  return own.length > 0 ? own : injected.filter(({ names }) => names.includes(name));
+}
+
+const repairMsOf = ({ startMs, drawn }, { index }) =>
+  startMs + Math.min(drawn.faults[index].untilMs ?? Infinity, drawn.repairMs);
+
+/** A signal is in force until its roles run again, which a repair does not always achieve. */
+function periodOf(run, fault) {
+  const roles = mappedRoles(run.map).filter(({ id, host }) => [id, host].some((it) => fault.aim.targets?.includes(it)));
+  const isReturnOf = (id, { event, role }) =>
+    event?.type === 'RoleStarted' ? role === id : event?.type === 'RoleResumed' && event.target === id;
+  const returnsMs = roles.map(
+    ({ id }) => run.entries.find((each) => each.wallMs > fault.atMs && isReturnOf(id, each))?.wallMs ?? Infinity,
+  );
+  return { fromMs: fault.atMs, toMs: Math.max(repairMsOf(run, fault), ...returnsMs) };
+}
+
+/** `repeat(options)` is `runOutages` for the same case. A run is repeated only as far as a question needs. */
+export function experimentsOn(run, repeat) {
+  const runs = new Map();
+  const aims = Object.fromEntries(run.injected.map(({ index, aim }) => [index, aim]));
+  return async (faults, how, wait, variant = 0) => {
+    if (faults.length === 0 && variant === 0) return run;
+    const untilMs = Math.ceil(wait.fromMs - run.startMs);
+    const wayOf = ({ isPart, atMs }) => (isPart ? 'partly' : atMs >= wait.fromMs ? 'left out' : how);
+    const [without, partly, early] = ['left out', 'partly', 'repaired'].map((way) =>
+      faults.flatMap((fault) => (wayOf(fault) === way ? fault.index : [])).sort(),
+    );
+    const options = { without, partly, variant, ...(early.length > 0 && { repair: { indexes: early, untilMs } }) };
+    const isDone = (each) =>
+      each.endMs >= wait.toMs || (each.endMs >= wait.fromMs && passedMsOf(each, wait) < Infinity);
+    const key = JSON.stringify(options);
+    if (!runs.has(key) || !isDone(runs.get(key))) runs.set(key, await repeat({ ...options, aims, isDone }));
+    return runs.get(key);
+  };
+}
+
+const WAYS = ['left out', 'repaired'];
+
+/** Whether one of the waits ends sooner without the fault, alone or when some of the others are gone too. */
+async function makesDifference({ run, experiment }, fault, waits, variant) {
+  const rest = run.injected.filter((each) => each !== fault);
+  // The list names each target of a signal as a fault of its own.
+  const parts = rest.flatMap((each) => (each.aim.targets?.length > 1 ? { ...each, isPart: true } : []));
+  const subsets = subsetsOf([...rest, ...parts])
+    .filter((some) => new Set(some.map(({ index }) => index)).size === some.length)
+    .sort((a, b) => a.length - b.length);
+  const own = waits.flatMap((wait) =>
+    fault.atMs < wait.toMs ? { ...wait, fromMs: Math.max(wait.fromMs, fault.atMs) } : [],
+  );
+  const endOf = async (gone, how, wait) =>
+    Math.min(wait.toMs, passedMsOf(await experiment(gone, how, wait, gone.length > 0 ? variant : 0), wait));
+  for (const others of subsets)
+    for (const how of WAYS)
+      for (const wait of own)
+        if ((await endOf([...others, fault], how, wait)) + NOISE_MS < (await endOf(others, how, wait))) return true;
+  return false;
+}
+
+/** An experiment says something about a wait only if the same wait began in it. */
+function reaches(other, run, { fromMs }) {
+  const [theirs, ours] = [milestoneAt(other, fromMs + NOISE_MS), milestoneAt(run, fromMs + NOISE_MS)];
+  const before = milestoneAt(other, fromMs - NOISE_MS);
+  const activeOf = ({ acks }) => acks.findLast(({ atMs }) => atMs <= fromMs + NOISE_MS)?.by;
+  const isSame = (each) =>
+    each.stage === ours.stage && each.role === ours.role && Math.abs(each.atMs - ours.atMs) <= NOISE_MS;
+  const isSameWait = [theirs, before, milestoneAt(other, fromMs)].some(isSame);
+  return isSameWait && (ours.stage > 0 || activeOf(other) === activeOf(run));
+}
+
+/** By how much the wait would have been shorter without the fault, while that was in force. */
+async function costMsOf({ run, experiment }, fault, wait, variant = 0) {
+  const endMs = Math.min(wait.toMs, repairMsOf(run, fault));
+  if (endMs - Math.max(wait.fromMs, fault.atMs) <= MUST_NAME_MS) return 0;
+  const part = { ...wait, toMs: endMs };
+  const ownMs = Math.min(endMs, passedMsOf(await experiment([], 'left out', part, variant), part));
+  for (const how of WAYS) {
+    const other = await experiment([fault], how, part, variant);
+    const costMs = ownMs - Math.max(passedMsOf(other, part), fault.atMs);
+    if (costMs > MUST_NAME_MS && (how === 'repaired' || reaches(other, run, wait))) return costMs;
+  }
+  return 0;
+}
+
+const holdsInVariant = async (test) => {
+  for (const variant of VARIANTS) if (await test(variant)) return true;
+  return false;
+};
+
+/** A charge fits into its phase, as the list and as the events have it, and into the time of its fault. */
+function* complaintsAboutFit(run, outage) {
+  const waits = waitsIn(run, outage);
+  const lengthOf = (some) => some.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+  for (const { fault: name, phase, ms } of outage.prolongedBy) {
+    const charge = `"${name}" is charged ${ms} ms of ${phase ?? 'the outage'}`;
+    const own = waits.filter(({ stage }) => phase === null || PHASES_AT[stage].includes(phase));
+    const periods = faultsCalled(run, name).map((fault) => periodOf(run, fault));
+    const inForceMs = own.flatMap((wait) => periods.map((it) => Math.max(0, overlapMs(it, wait))));
+    const phaseMs = Math.min(lengthOf(own) + NOISE_MS, outage.phases?.[phase] ?? Infinity);
+    if (periods.length === 0) yield `"${name}" is named, and is no injected fault`;
+    else if (ms > phaseMs + 1) yield `${charge}, which took ${Math.round(phaseMs)} ms`;
+    else if (ms > inForceMs.reduce((a, b) => a + b, NOISE_MS)) yield `${charge}, and was not in force for that long`;
+  }
+}
+
+/** The parts of a cause that name faults, and not a symptom. */
+const faultsOfCause = (run, { cause }) =>
+  cause.split(' and ').filter((name) => /(killed|paused|stopped|power)$/.test(name) || faultsCalled(run, name).length);
+
+async function* verdictsOnNamed(trial, outage) {
+  const { run } = trial;
+  for (const text of complaintsAboutFit(run, outage)) yield { text };
+  const causes = faultsOfCause(run, outage);
+  for (const name of causes)
+    if (!faultsCalled(run, name).some((fault) => periodOf(run, fault).toMs >= outage.fromMs))
+      yield { text: `the cause "${name}" was not in force` };
+  // A failover can be over between two writes, so the waits of a cause begin with the write before.
+  const gap = gapsOf(run, 0).find((each) => overlapMs(each, outage) > 0) ?? outage;
+  const isLong = gap.toMs - gap.fromMs > STEP_MS;
+  const claims = [...outage.prolongedBy, ...(isLong ? causes.map((fault) => ({ fault, phase: null })) : [])];
+  for (const { fault: name, phase } of claims) {
+    const waits = waitsIn(run, { fromMs: outage.fromMs, toMs: Math.max(outage.toMs, gap.toMs) })
+      .filter(({ stage, fromMs, toMs }) => toMs - fromMs > NOISE_MS && (!phase || PHASES_AT[stage].includes(phase)))
+      .reverse();
+    const matters = async (variant) => {
+      for (const fault of faultsCalled(run, name)) if (await makesDifference(trial, fault, waits, variant)) return true;
+      return false;
+    };
+    if (waits.length === 0 || faultsCalled(run, name).length === 0 || (await matters(0))) continue;
+    const text = `"${name}" is named${phase ? ` for ${phase}` : ''}, and changes nothing`;
+    yield { text, isChance: await holdsInVariant(matters) };
+  }
+}
+
+async function* verdictsOnUnnamed(trial, gap, own) {
+  const { run } = trial;
+  const names = own.flatMap((each) => [...faultsOfCause(run, each), ...each.prolongedBy.map(({ fault }) => fault)]);
+  for (const fault of run.injected) {
+    if (names.some((name) => faultsCalled(run, name).includes(fault))) continue;
+    for (const wait of waitsIn(run, gap).reverse()) {
+      const costMs = await costMsOf(trial, fault, wait);
+      if (costMs === 0) continue;
+      const text = `"${fault.names[0]}" cost ${Math.round(costMs)} ms of ${textOf(run, wait)}, unnamed`;
+      yield { text, isChance: await holdsInVariant(async (it) => (await costMsOf(trial, fault, wait, it)) === 0) };
+      break;
     }
   }
+}
+
+/**
+ * `listed` also has `cause`, `prolongedBy` and `phases`, as `show --outages --json` prints them. A complaint that other
+ * random numbers contradict is `notJudged`.
+ */
+export async function judgeOutages(trial, listed) {
+  const { run } = trial;
+  const found = { complaints: [...complaintsAboutList(run, listed)], notJudged: [] };
+  const add = async (period, verdicts) => {
+    for await (const { text, isChance } of verdicts)
+      found[isChance ? 'notJudged' : 'complaints'].push(`${textOf(run, period)}: ${text}`);
+  };
+  for (const outage of listed.toReversed()) await add(outage, verdictsOnNamed(trial, outage));
+  for (const gap of joinedGapsOf(run, listed)) {
+    const own = listed.filter((each) => overlapMs(each, gap) > 0);
+    if (own.length > 0) await add(gap, verdictsOnUnnamed(trial, gap, own));
+  }
+  return found;
 }

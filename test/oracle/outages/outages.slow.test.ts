@@ -1,12 +1,11 @@
 /** The list of outages and their faults against the simulator. ORACLE_SEEDS=FROM-TO selects other seeds. */
-import { expect, test } from 'vitest';
-import { causesOf } from '../../../src/account/outage.js';
+import { afterAll, expect, test } from 'vitest';
 import { outagesOf } from '../../../src/dashboard/history/outages.js';
 import { DEFAULT_SHAPE } from '../cases.js';
 import { productionSeeds, seedsOf, trialsOf } from '../seeds.js';
-import { complaintsAboutFaults, complaintsAboutList } from './judge.js';
+import { complaintsAboutList, judgeOutages } from './judge.js';
 import { contradictionsIn, panelWatcher, WRITER_PAUSE_MS } from './panel.js';
-import { historiesOf, runOutages } from './run.js';
+import { historiesOf, listedOf, runOutages, trialOf as runTrial } from './run.js';
 
 /** Seeds that once failed, each for another reason. */
 const HARD_SEEDS = process.env.ORACLE_SEEDS
@@ -19,32 +18,30 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
     ];
 const seeds = [...seedsOf(1, 8), ...productionSeeds(2), ...HARD_SEEDS];
 
-const listedOf = ({ services }, { endMs }) =>
-  outagesOf(services, endMs).map(({ outage }) => ({
-    fromMs: outage.beganMs,
-    toMs: outage.endedMs ?? endMs,
-    causes: causesOf(outage),
-  }));
+/** Wrong answers that remain. */
+const KNOWN = {};
 
 async function trialOf(seed, drawn) {
-  const runs = trialsOf((key) => runOutages(seed, { drawn, ...JSON.parse(key) }));
-  const runWithout = (without, variant = 0, repair = undefined) =>
-    runs.of(JSON.stringify({ without: without.toSorted(), variant, repair }));
-  const run = await runWithout([]);
-  return { run, runWithout, listed: listedOf([...historiesOf(run)].at(-1), run) };
+  const trial = await runTrial(seed, drawn);
+  return { ...trial, listed: listedOf([...historiesOf(trial.run)].at(-1), trial.run) };
 }
 
-async function complaintsAbout({ run, runWithout }, listed) {
-  const complaints = [...complaintsAboutList(run, listed)];
-  const onChance = (text) => process.env.ORACLE_SEEDS && console.info(`seed ${run.seed}, due to chance: ${text}`);
-  for await (const complaint of complaintsAboutFaults(run, listed, runWithout, onChance)) complaints.push(complaint);
+const undecided = [];
+
+async function complaintsAbout(trial, listed) {
+  const { complaints, notJudged } = await judgeOutages(trial, listed);
+  undecided.push(...notJudged.map((text) => `seed ${trial.run.seed}: ${text}`));
   return complaints;
 }
+
+afterAll(() => {
+  if (undecided.length > 0) console.info(`${undecided.length} not judged, because of chance:`, undecided);
+});
 
 test.for(seeds)('the events give every outage, with the faults that prolonged it: seed %i', async (seed) => {
   const trial = await trialOf(seed);
   const faults = trial.run.injected.map(({ names }) => names[0]).join('; ');
-  expect(await complaintsAbout(trial, trial.listed), faults).toEqual([]);
+  expect(await complaintsAbout(trial, trial.listed), faults).toEqual(KNOWN[seed] ?? []);
 });
 
 test.for([14_000, 30_000, 50_000])(
@@ -143,18 +140,27 @@ const faults = [
   { verb: 'kill', targets: ['dn1'], atMs: 5 },
   { verb: 'pause', targets: ['leader'], atMs: 10 },
   { verb: 'kill', targets: ['active'], atMs: 200 },
+  { verb: 'pause', targets: ['dn2'], atMs: 5, untilMs: 2000 },
+  { verb: 'pause', targets: ['dn3'], atMs: 5, untilMs: 100 },
 ];
 const frozenLeader = trialsOf((seed) => trialOf(seed, { shape: DEFAULT_SHAPE, repairMs: 25_000, faults }));
 
+const changed = (change) => (listed) => listed.map((each) => ({ ...each, ...change(each) }));
+const charged = (fault, phase, ms) => changed((it) => ({ prolongedBy: [...it.prolongedBy, { fault, phase, ms }] }));
+
 test.each([
   [/is not listed/, (listed) => listed.slice(1)],
-  [/is listed as/, (listed) => listed.map((each) => ({ ...each, toMs: each.toMs - 3000 }))],
-  [/were acknowledged during/, (listed) => listed.map((each) => ({ ...each, toMs: each.toMs + 2000 }))],
-  [/"zk\d paused" cost \d+ ms, unnamed/, (listed) => listed.map((each) => ({ ...each, causes: ['nn1 killed'] }))],
-  [
-    /"dn1 killed" is named, and changes nothing/,
-    (listed) => listed.map((each) => ({ ...each, causes: ['dn1 killed'] })),
-  ],
+  [/is listed as/, changed(({ toMs }) => ({ toMs: toMs - 3000 }))],
+  [/were acknowledged during/, changed(({ toMs }) => ({ toMs: toMs + 2000 }))],
+  [/"zk\d paused" cost \d+ ms of .*, unnamed/, changed(() => ({ prolongedBy: [] }))],
+  [/"nn1 killed" cost \d+ ms of .*, unnamed/, changed(() => ({ cause: 'unknown', prolongedBy: [] }))],
+  [/"dn1 killed" is named, and changes nothing/, changed(() => ({ cause: 'dn1 killed and nn1 killed' }))],
+  [/"dn1 killed" is named for expire, and changes nothing/, charged('dn1 killed', 'expire', 5000)],
+  [/"nn1 killed" is charged 9000 ms of fence, which took/, charged('nn1 killed', 'fence', 9000)],
+  [/"jn1 killed" is named, and is no injected fault/, charged('jn1 killed', 'expire', 900)],
+  [/the cause "jn1 killed" was not in force/, changed(() => ({ cause: 'jn1 killed' }))],
+  [/"dn2 paused" is charged 5000 ms of expire, and was not in force/, charged('dn2 paused', 'expire', 5000)],
+  [/the cause "dn3 paused" was not in force/, changed(() => ({ cause: 'dn3 paused' }))],
 ])('the judge reports %s', async (complaint, spoil) => {
   const trial = await frozenLeader.of(1);
   expect(await complaintsAbout(trial, trial.listed)).toEqual([]);

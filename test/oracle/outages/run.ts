@@ -2,13 +2,17 @@
 import { mappedRoles } from '../../../src/base/cluster-map.js';
 import { describeFault } from '../../../src/base/fault-text.js';
 import { entryOfEvent, foldEntries, newHistory } from '../../../src/dashboard/history/history.js';
+import { outagesOf } from '../../../src/dashboard/history/outages.js';
 import { emptyStatus } from '../../../src/dashboard/history/status.js';
+import { outageRecords } from '../../../src/report/outages.js';
 import { inCase } from '../cases.js';
 import { startWriters } from '../writers.mjs';
 import { drawCase } from './draw.js';
+import { experimentsOn } from './judge.js';
 
 const PAST = { kill: 'killed', stop: 'stopped', pause: 'paused', losePower: 'lost power' };
 const REPAIR_EVERY_MS = 5000;
+const POLL_MS = 500;
 const LIMIT_MS = 300_000;
 
 /** The roles or hosts that a drawn target stands for now. */
@@ -33,42 +37,51 @@ function partiesOf(arena, entries, target) {
   return [named[target] ?? target].flat();
 }
 
-/** Injects one fault. `names` are the texts by which a report may call it. */
-function inject(arena, entries, { verb, targets, fault }) {
+/** The fault with the roles and hosts that its targets stand for now. */
+function aimOf(arena, entries, { verb, targets, fault }) {
   const resolved = (some) => some.flatMap((target) => partiesOf(arena, entries, target));
-  const ignore = () => {};
+  if (fault === undefined) return { verb, targets: resolved(targets) };
+  const { from, to, on } = fault;
+  return { fault: { ...fault, ...(on ? { on: resolved(on) } : { from: resolved(from), to: resolved(to) }) } };
+}
+
+/** Injects one fault. `names` are the texts by which a report may call it. */
+function inject(arena, { verb, targets: parties, fault }) {
   if (fault !== undefined) {
-    const { from, to, on } = fault;
-    const aimed = { ...fault, ...(on ? { on: resolved(on) } : { from: resolved(from), to: resolved(to) }) };
-    const injected = arena.inflict(aimed);
-    return { names: [describeFault(aimed)], repair: async () => arena.heal([(await injected).id]) };
+    const injected = arena.inflict(fault);
+    return { names: [describeFault(fault)], repair: async () => arena.heal([(await injected).id]) };
   }
-  const parties = resolved(targets);
   const roles = mappedRoles(arena.map).filter(({ id, host }) => parties.includes(id) || parties.includes(host));
-  arena[verb](verb === 'losePower' ? parties : roles).catch(ignore);
-  const repair = async () => {
+  const hit = roles.filter(({ id }) => arena.isRunning(id));
+  arena[verb](verb === 'losePower' ? parties : roles).catch(() => {});
+  // An experiment undoes only this fault.
+  const repair = async (isEarly) => {
     if (verb === 'losePower') await arena.restorePower(parties);
-    await arena[verb === 'pause' ? 'resume' : 'start'](roles);
+    await arena[verb === 'pause' ? 'resume' : 'start'](isEarly && verb !== 'pause' ? hit : roles);
   };
   const names = [...new Set([...parties, ...roles.flatMap(({ id, host }) => [id, host])])];
   return { names: names.map((name) => `${name} ${PAST[verb]}`), repair };
 }
 
-/** The attempts to fence a NameNode, each until one has succeeded. */
-const fencesIn = (entries) =>
-  entries.flatMap(({ event, wallMs: fromMs }, at) => {
-    if (event?.type !== 'FencingStarted') return [];
-    return { fromMs, toMs: entries.slice(at).find((each) => each.event?.type === 'ActiveFenced')?.wallMs ?? Infinity };
-  });
-
 /**
- * `without` lists the indexes of faults to leave out. Each `variant` has the same faults and other random numbers.
- * `repair` ends the fault at `index` no later than `untilMs`. `listener` receives everything from the cluster's start,
- * such as the logs, and `watch` is called with the arena.
+ * For experiments, `without` lists the indexes of faults to leave out, and `partly` of those that spare their first
+ * target. `repair` ends those at `indexes` at `untilMs`, `aims` has the targets of an earlier run, and `isDone` ends
+ * the run. Each `variant` has the same faults and other random numbers. `listener` receives everything from the
+ * cluster's start, such as the logs, and `watch` is called with the arena.
  */
 export function runOutages(
   seed,
-  { without = [], variant = 0, repair: early, listener = {}, watch, drawn = drawCase(seed) } = {},
+  {
+    without = [],
+    partly = [],
+    variant = 0,
+    repair: early,
+    aims,
+    isDone,
+    listener = {},
+    watch,
+    drawn = drawCase(seed),
+  } = {},
 ) {
   const [entries, acks, injected] = [[], [], []];
   const collector = {
@@ -86,47 +99,53 @@ export function runOutages(
     const nowMs = () => arena.clock.wallMs();
     const stopWriters = startWriters(arena, acks);
     const stopWatching = await watch?.(arena);
+    // Further messages and forks shift the random numbers, and leave the cluster as it is.
+    for (let count = 0; count < variant; count++) arena.world.forkRandom();
+    if (variant > 0) void pass(300 * variant).then(startWriters(arena, []));
     await pass(2000);
     const startMs = nowMs();
     const play = async (fault, index) => {
       await pass(fault.atMs);
-      const { names, repair } = inject(arena, entries, fault);
-      injected.push({ index, names, atMs: nowMs() });
-      const untilMs = Math.min(fault.untilMs ?? Infinity, early?.index === index ? early.untilMs : Infinity);
-      if (untilMs === Infinity) return;
-      await pass(untilMs - fault.atMs);
-      await repair().catch(() => {});
+      const aim = aims?.[index] ?? aimOf(arena, entries, fault);
+      const { names, repair } = inject(arena, partly.includes(index) ? { ...aim, targets: aim.targets.slice(1) } : aim);
+      injected.push({ index, names, aim, atMs: nowMs() });
+      const repairAt = (untilMs, isEarly) =>
+        void pass(untilMs - fault.atMs)
+          .then(() => repair(isEarly))
+          .catch(() => {});
+      const earlyMs = early?.indexes.includes(index) ? early.untilMs : Infinity;
+      if (fault.untilMs < earlyMs) repairAt(fault.untilMs, false);
+      // A role starts only when its host has power again.
+      if (earlyMs < Infinity) repairAt(earlyMs + (['kill', 'stop'].includes(aim.verb) ? 1 : 0), true);
     };
     for (const [index, fault] of drawn.faults.entries()) if (!without.includes(index)) void play(fault, index);
-    await pass(drawn.repairMs);
     // A replaced active aborts when it returns, and sshfence can kill a NameNode that has just started.
     const isServed = () => acks.filter(({ atMs }) => atMs > nowMs() - 3000).length > 20;
-    do {
-      void arena
-        .heal()
-        .then(() => arena.start(mappedRoles(arena.map)))
-        .catch(() => {});
-      await pass(REPAIR_EVERY_MS);
-    } while (!isServed() && nowMs() - startMs < LIMIT_MS);
+    let isOver = false;
+    const operate = async () => {
+      await pass(drawn.repairMs);
+      while (!isOver) {
+        void arena
+          .heal()
+          .then(() => arena.start(mappedRoles(arena.map)))
+          .catch(() => {});
+        await pass(REPAIR_EVERY_MS);
+        isOver ||= !isDone && (isServed() || nowMs() - startMs >= LIMIT_MS);
+      }
+    };
+    const operated = operate();
+    if (isDone === undefined) await operated;
+    else while (!isDone({ entries, acks, endMs: nowMs() })) await pass(POLL_MS);
+    isOver = true;
     stopWriters();
     await stopWatching?.();
     const { map } = arena;
-    return {
-      seed,
-      drawn,
-      map,
-      startMs,
-      endMs: nowMs(),
-      injected,
-      entries: [...entries],
-      acks: [...acks],
-      fences: fencesIn(entries),
-    };
+    return { seed, drawn, map, startMs, endMs: nowMs(), injected, entries: [...entries], acks: [...acks] };
   };
-  return inCase(seed + variant * 10_000_000, work, { shape: drawn.shape, listeners: [collector] });
+  return inCase(seed, work, { shape: drawn.shape, listeners: [collector] });
 }
 
-const LAB = { name: 'sim', dir: '/lab', startedAt: undefined, profile: 'fast' };
+export const LAB = { name: 'sim', dir: '/lab', startedAt: undefined, profile: 'fast' };
 
 /** The dashboard's history of a run after each of its entries. */
 export function* historiesOf({ map, entries }) {
@@ -135,6 +154,22 @@ export function* historiesOf({ map, entries }) {
     history = foldEntries(history, [entry]);
     yield history;
   }
+}
+
+/** The outages of a history as `show --outages --json` has them, with their periods. `build` can be another one. */
+export function listedOf({ services }, { endMs }, build = { outagesOf, outageRecords }) {
+  const outages = build.outagesOf(services, endMs);
+  return build.outageRecords({ outages, nowMs: endMs, isPolled: false }).map((record, at) => ({
+    ...record,
+    fromMs: outages[at].outage.beganMs,
+    toMs: outages[at].outage.endedMs ?? endMs,
+  }));
+}
+
+/** A run, and the means to experiment with it. */
+export async function trialOf(seed, drawn) {
+  const run = await runOutages(seed, { drawn });
+  return { run, experiment: experimentsOn(run, (options) => runOutages(seed, { drawn, ...options })) };
 }
 
 /** The failovers that the panel showed, each in its final form. */
