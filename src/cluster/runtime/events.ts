@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type EventOrder, eventOrder } from '../../base/event-order.js';
 import { mappedRoles } from '../../base/cluster-map.js';
 import type { StampedEvent } from '../../base/events.js';
 import type { OnDamage } from '../../base/file-damage.js';
@@ -16,7 +17,6 @@ import { storedSummary, summarizeInSteps, type Summarized } from '../../host/liv
 import { mapOfPlan, rolesOfPlan, type Plan } from '../plan/plan.js';
 import { type EventReader, followEventFile } from '../process/lab-events.js';
 import { eventsFile, stateDir } from '../state/state-dir.js';
-import { type EventOrder, eventOrder } from './event-order.js';
 import { runtimeOf } from './select.js';
 
 export interface TailOptions {
@@ -113,7 +113,9 @@ export class EventFiles {
   /** An event that occurs during the call is left for the next one: its cause may be in a file that was read before. */
   read(): StampedEvent[] {
     const fromMs = Date.now();
-    const events = [...this.#heldBack, ...this.#readFiles()].sort(this.#order);
+    // Reading can change the order, by finding new roles.
+    const unordered = [...this.#heldBack, ...this.#readFiles()];
+    const events = this.#order(unordered);
     const toMs = Date.now();
     const isTooNew = ({ wallMs }: StampedEvent): boolean => wallMs > fromMs && wallMs <= toMs;
     this.#heldBack = events.filter(isTooNew);
@@ -163,7 +165,8 @@ export async function* tailEvents(labDir: string, options: TailOptions = {}): As
   while (signal?.aborted !== true) {
     // Before the reading, however long that takes: what was written by then is in whichever file is read first.
     const until = Date.now() - settleMs;
-    waiting = [...waiting, ...files.read()].sort(files.order);
+    const added = files.read();
+    waiting = files.order([...waiting, ...added]);
     let ready = waiting.findIndex((event) => event.wallMs > until);
     if (ready < 0) ready = waiting.length;
     for (const event of waiting.slice(0, ready)) yield event;

@@ -1,4 +1,5 @@
 /** All events that a lab's files still hold, merged in time order. Only a piece of each file is in memory at a time. */
+import { eventOrder } from '../../base/event-order.js';
 import type { StampedEvent } from '../../base/events.js';
 import type { OnDamage } from '../../base/file-damage.js';
 import { partitionPoint } from '../../base/partition-point.js';
@@ -10,7 +11,6 @@ import { rolesOfPlan, type Lab } from '../plan/plan.js';
 import { isObservedByLog } from '../plan/runtime-traits.js';
 import { eventOf, parseEvents } from '../process/lab-events.js';
 import { reportMissingLogs } from '../process/logs.js';
-import { eventOrder } from './event-order.js';
 import { eventFilesOf, followLoggedEvents } from './events.js';
 import { lostEvents, noLaunches, noteLaunches, type Launches } from './lost-events.js';
 
@@ -134,12 +134,12 @@ function* merged({ plan }: Lab, sources: readonly Source[]): Generator<readonly 
   while (readUntilMs.size > 0) {
     const [behind] = [...readUntilMs].reduce((least, each) => (each[1] < least[1] ? each : least));
     const more = behind.more();
-    behind.events = behind.events.concat(more ?? []).sort(order);
+    behind.events = order(behind.events.concat(more ?? []));
     if (more === undefined) readUntilMs.delete(behind);
     else readUntilMs.set(behind, more.at(-1)?.wallMs ?? -Infinity);
     const completeMs = Math.min(...readUntilMs.values()) - DISORDER_MS;
     const isComplete = ({ wallMs }: StampedEvent): boolean => wallMs < completeMs;
     const parts = sources.map(({ events }) => events.splice(0, partitionPoint(events, isComplete)));
-    yield ([] as StampedEvent[]).concat(...parts).sort(order);
+    yield order(([] as StampedEvent[]).concat(...parts));
   }
 }
