@@ -59,7 +59,7 @@ export function diagnose(
       withKnownBugs(withDataFailures(incident, failures.get(incident)), sightings),
     ),
     problems,
-    doubts: doubtsOf(entries, daemons, range),
+    doubts: doubtsOf(entries, sources, range),
     daemons: describe(sources),
     clocks,
     hostNames: [...new Set(hostNames)].filter((name) => name !== undefined),

@@ -1,6 +1,7 @@
 /** What keeps logs without an incident or a problem from being called healthy. */
 import { durationText } from '../base/duration.js';
 import { plural } from '../report/words.js';
+import { gapsOf, gapText, SILENCE_MS } from './coverage.js';
 import type { Log } from './input/record.js';
 import { isInRange, type TimeRange } from './input/repeats.js';
 import { between, type Daemon, messagesOf, MINUTE_MS, named, type Observation } from './observation.js';
@@ -8,9 +9,8 @@ import { deadDataNodes, hasHa, lastingStops } from './problems/final-state.js';
 import { duringShutdowns } from './problems/periods.js';
 import type { Entry } from './problems/problem.js';
 import { endOf, showsActive } from './problems/service.js';
+import type { Sources } from './sources/daemons.js';
 
-/** A NameNode logs at every edit log roll, which is every two minutes by default. */
-const SILENCE_MS = 10 * MINUTE_MS;
 const PROMOTION_MS = 2 * MINUTE_MS;
 const NAMED_FILES = 3;
 /** Lines of a JVM, which have a time but no level. */
@@ -22,7 +22,11 @@ export function fileList(files: readonly string[]): string {
   return all.slice(0, NAMED_FILES).join(', ') + more;
 }
 
-export function doubtsOf(entries: readonly Entry[], daemons: readonly Daemon[], range: TimeRange): readonly string[] {
+export function doubtsOf(
+  entries: readonly Entry[],
+  { daemons, members }: Sources,
+  range: TimeRange,
+): readonly string[] {
   const command = entries[0]?.command;
   if (command !== undefined && entries.every((entry) => entry.command !== undefined))
     return [`The input is the output of \`${command}\`, which exits when it is done. It has no daemon's log.`];
@@ -33,6 +37,7 @@ export function doubtsOf(entries: readonly Entry[], daemons: readonly Daemon[], 
     ...serviceDoubts(entries, daemons, range),
     ...absences(entries, daemons, range),
     ...unseenPromotions(daemons, range),
+    ...new Set(gapsOf({ entries, daemons, members }, range).map(gapText)),
   ];
 }
 

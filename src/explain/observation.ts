@@ -28,6 +28,8 @@ export interface Daemon {
   readonly host: string | undefined;
   readonly logs: Log[];
   observations: Observation[];
+  /** A ZKFC's steps in elections that it repeated under its own lock. They are not among its observations. */
+  repeatedSteps?: readonly Observation[];
   /** How far its clock is ahead of the reference clock. */
   offsetMs: number;
 }

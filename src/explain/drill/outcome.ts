@@ -47,9 +47,15 @@ export function compareOutcome(incident: Incident, result: RunResult, omissions:
   };
 }
 
+const OUTCOME_TEXTS: Readonly<Record<Reproduction['outcome'], string>> = {
+  'reproduced': 'reproduced',
+  'partly-reproduced': 'partly reproduced',
+  'not-reproduced': 'not reproduced',
+};
+
 export function reproductionText({ outcome, durationMs, differences }: Reproduction, incident: Incident): string {
   const logged = incident.durationMs === null ? '' : ` (${durationText(incident.durationMs)} in the logs)`;
   const seen = durationMs === null ? 'no failover completed' : `the failover took ${durationText(durationMs)}`;
-  const headline = `Drill: ${outcome.replace('-', ' ')}. In the simulator ${seen}${logged}.`;
+  const headline = `Drill: ${OUTCOME_TEXTS[outcome]}. In the simulator ${seen}${logged}.`;
   return [headline, ...differences.map((difference) => `  - ${difference}`)].join('\n');
 }

@@ -4,6 +4,7 @@ import { durationText } from '../../base/duration.js';
 import { isNotable, type PhaseRow } from '../../report/phase-bars.js';
 import { PHASE_WORDS, phaseWords } from '../../report/words.js';
 import type { Evidence, Incident } from '../incident.js';
+import { listText } from '../words.js';
 import type { ExplainedIncident } from './explanation.js';
 import { type Cite, waitText } from './wording.js';
 
@@ -46,7 +47,7 @@ export function phaseRows(incident: ExplainedIncident): CitedPhase[] {
     const attempt = {
       ...PHASE_WORDS.retry,
       lengthMs: failed.durationMs,
-      waits: [`${failed.daemons.join(' and ')} did not become active`, ...(isLonger ? timers : [])],
+      waits: [`${listText(failed.daemons)} did not become active`, ...(isLonger ? timers : [])],
       evidence: incident.failure === null ? [] : [incident.failure],
     };
     return [attempt, isLonger ? { ...row, waits: remarks } : row];

@@ -111,17 +111,14 @@ export interface Summary {
 }
 
 /** The headline of logs without an incident or a problem. This is the only all-clear. */
-export function quietSummary({ verdict, doubts, daemons, excluded }: Explanation): Summary | undefined {
+export function quietSummary({ verdict, doubts, excluded }: Explanation): Summary | undefined {
   const period = excluded > 0 ? ' in the specified period' : '';
   if (verdict === 'cannot-tell') {
     const text = `No failover or error was recognized${period}, but that does not show that the cluster is healthy:`;
     return { word: 'Cannot tell', tone: 'warn', text, reasons: doubts };
   }
   if (verdict !== 'healthy') return undefined;
-  const nameNodes = daemons.filter(({ kind, files }) => kind === 'namenode' && files.length > 0);
-  const scope =
-    nameNodes.length < 2 ? ` They include the log of ${nameNodes.length === 0 ? 'no' : 'only one'} NameNode.` : '';
-  const text = `These logs show an active NameNode, no failover and no unresolved error${period}.${scope}`;
+  const text = `These logs show an active NameNode, no failover and no unresolved error${period}.`;
   return { word: 'No incident', tone: 'good', text, reasons: [] };
 }
 

@@ -2,9 +2,10 @@
 import { DAEMON_NAMES } from '../../base/cluster-map.js';
 import type { Incident } from '../incident.js';
 import type { Log } from '../input/record.js';
-import { MINUTE_MS } from '../observation.js';
+import { type Daemon, MINUTE_MS } from '../observation.js';
 import { CALLS_JOURNAL_NODE, type KnownProblem } from '../../logs/problems/known-problem.js';
 import { isPrompt } from '../sources/commands.js';
+import { described, type Name, ownName } from '../words.js';
 import { endsService, servesAnother } from './block-pool.js';
 import { type Marked, milestone } from './marks.js';
 import type { Entry } from './problem.js';
@@ -124,15 +125,15 @@ export const isExcerpt = ({ records, loggers }: Log): boolean =>
 export const sourceOf = ({ log }: Entry): string => log.label ?? log.file.replace(/.*[/!]/, '');
 
 /** A daemon whose host is unknown is named by its log. */
-export function nameOf(entry: Entry, assumed = 'program'): string {
+export function nameOf(entry: Entry, assumed = 'program'): Name {
   const { daemon, command } = entry;
-  if (command !== undefined) return `\`${command}\``;
-  if (daemon !== undefined && !daemon.displayName.includes('unknown')) return daemon.displayName;
-  return `the ${isDataNode(entry) ? 'DataNode' : daemon ? DAEMON_NAMES[daemon.kind] : assumed} in ${sourceOf(entry)}`;
+  if (command !== undefined) return ownName(`\`${command}\``);
+  if (daemon !== undefined && (daemon.host !== undefined || hasLoggedId(daemon))) return ownName(daemon.displayName);
+  const program = isDataNode(entry) ? 'DataNode' : daemon ? DAEMON_NAMES[daemon.kind] : assumed;
+  return described(`${program} in ${sourceOf(entry)}`);
 }
 
-/** Capitalizes an article, but not a daemon's name. */
-export const asSentence = (text: string): string => text.replace(/^the /, 'The ');
+const hasLoggedId = ({ id, displayName }: Daemon): boolean => displayName === id;
 
 /** Failed calls and retries are part of an incident while it lasts. */
 export const isDuring = (incidents: readonly Incident[], { at }: Entry): boolean =>

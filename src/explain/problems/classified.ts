@@ -1,10 +1,10 @@
 /** Reports the records that match the table of known problems. */
 import { isIncidentCause } from '../../logs/problems/advice.js';
 import { groupBy, MINUTE_MS } from '../observation.js';
-import { summaryOf } from '../../logs/problems/match.js';
+import { summaryOf, valuesOf } from '../../logs/problems/match.js';
 import { answererAt } from '../rules/journal-answers.js';
+import { described, distinctNames, type Name, nameText } from '../words.js';
 import {
-  asSentence,
   type Circumstances,
   circumstancesIn,
   type Ending,
@@ -43,8 +43,10 @@ interface Sighting extends Circumstances {
 interface Case {
   readonly sightings: readonly [Sighting, ...Sighting[]];
   readonly explains: Entry[];
-  readonly outcome: string;
+  readonly outcome: keyof typeof OUTCOMES;
 }
+
+const OUTCOMES = { open: '', started: ' It started later.', ended: ' The problem ended later.' } as const;
 
 export function classified(input: ProblemInput): readonly Finding[] {
   const cases = markedLogs(input.entries).flatMap((log) => casesIn(log, input));
@@ -61,7 +63,7 @@ export function classified(input: ProblemInput): readonly Finding[] {
   );
   const alike = groupBy(
     cases.filter((each) => !isPartOfIncident(each)),
-    ({ sightings: [first], outcome }) => `${first.hit.name} ${first.hasUnknownRoot} ${statementOf(first)}${outcome}`,
+    ({ sightings: [first], outcome }) => JSON.stringify([statementOf(first), outcome]),
   );
   return [...[...alike.values()].map(findingOf), { cause: null, summary: '', entries: [], explains }];
 }
@@ -122,7 +124,7 @@ function caseOf(all: readonly Sighting[], log: readonly Marked[]): Case | undefi
   if (first === undefined) return undefined;
   const last = counted.at(-1)?.index ?? 0;
   const started = first.ending === 'start' && log.findLastIndex((marked) => milestone(marked, 'serving')) > last;
-  const outcome = started ? ' It started later.' : resolvedAt > last ? ' The problem ended later.' : '';
+  const outcome = started ? 'started' : resolvedAt > last ? 'ended' : 'open';
   return { sightings: [first, ...others], explains: counted.flatMap(({ exits }) => exits), outcome };
 }
 
@@ -136,12 +138,14 @@ function findingOf(cases: readonly Case[]): Finding {
   const { row } = first;
   const sightings = cases.flatMap((each) => each.sightings);
   const hits = new Map(sightings.map(({ entry, hit }) => [entry, hit.positions]));
-  const [subject = '', ...others] = new Set(cases.map((each) => subjectOf(each.sightings[0])));
-  const named = others.length > NAMED_SUBJECTS ? `${others.length} others` : others.join(', ');
+  const others = distinctNames(cases.map((each) => subjectOf(each.sightings[0]))).slice(1);
+  const subject = nameText(subjectOf(first), true);
+  const named =
+    others.length > NAMED_SUBJECTS ? `${others.length} others` : others.map((name) => nameText(name)).join(', ');
   return {
     cause: row.cause,
     variant: row.variant,
-    summary: `${asSentence(subject)} ${statementOf(first)}${outcome}${named && ` The same applies to ${named}.`}`,
+    summary: `${subject} ${statementText(first)}${OUTCOMES[outcome]}${named && ` The same applies to ${named}.`}`,
     entries: sightings.map(({ entry }) => entry),
     explains: cases.flatMap(({ explains }) => explains),
     positions: (entry) => hits.get(entry) ?? [],
@@ -150,17 +154,34 @@ function findingOf(cases: readonly Case[]): Finding {
   };
 }
 
-function subjectOf({ entry, row }: Sighting): string {
-  if (entry.command === undefined && row.client && row.by === undefined) return `the client in ${sourceOf(entry)}`;
+function subjectOf({ entry, row }: Sighting): Name {
+  if (entry.command === undefined && row.client && row.by === undefined)
+    return described(`client in ${sourceOf(entry)}`);
   return nameOf(entry, row.by ?? (entry.origin === 'other' ? 'client' : undefined));
 }
 
-function statementOf({ entry, row, hit, position, ending, hasUnknownRoot }: Sighting): string {
-  const { message } = entry.record;
-  const text = summaryOf(row, hit);
-  const lead = entry.command !== undefined || row.client ? 'failed:' : ending ? LEADS[ending] : 'reports that';
-  const node = /^its? /.test(text) ? answererAt(message, position) : undefined;
+/** What a finding says about its subject. Cases that agree in it are reported together. */
+interface Statement {
+  readonly problem: string;
+  readonly values: Readonly<Record<string, string | undefined>>;
+  readonly ending: Ending | 'failure' | undefined;
+  /** The JournalNode that had the problem, if the subject only quotes it. */
+  readonly node: string | undefined;
+  readonly hasUnknownRoot: boolean;
+}
+
+const statementOf = ({ entry, row, hit, position, ending, hasUnknownRoot }: Sighting): Statement => ({
+  problem: hit.name,
+  values: valuesOf(row, hit),
+  ending: entry.command !== undefined || row.client ? 'failure' : ending,
+  node: row.relayed ? answererAt(entry.record.message, position) : undefined,
+  hasUnknownRoot,
+});
+
+function statementText(sighting: Sighting): string {
+  const { ending, node, hasUnknownRoot } = statementOf(sighting);
+  const lead = ending === 'failure' ? 'failed:' : ending ? LEADS[ending] : 'reports that';
   const source = node === undefined ? '' : `JournalNode ${node} answered that `;
   const doubt = hasUnknownRoot ? ' No rule explains the root exception.' : '';
-  return `${lead} ${source}${text}${text.endsWith('.') ? '' : '.'}${doubt}`;
+  return `${lead} ${source}${summaryOf(sighting.row, sighting.hit)}.${doubt}`;
 }

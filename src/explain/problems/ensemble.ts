@@ -1,6 +1,7 @@
 /** Finds ZooKeeper servers that look for a leader and find none. */
 import { durationText } from '../../base/duration.js';
-import { asSentence, isExcerpt, nameOf } from './circumstances.js';
+import { distinctNames, listText, namesText } from '../words.js';
+import { isExcerpt, nameOf } from './circumstances.js';
 import { type Marked, markedLogs, milestone } from './marks.js';
 import type { Finding, ProblemInput } from './problem.js';
 
@@ -33,14 +34,14 @@ export function serversWithoutQuorum({ entries, incidents, isExplained }: Proble
       return sid === undefined ? [] : [[`server ${sid} (${peer})`, marked] as const];
     }),
   );
-  const names = new Set(records.map(({ entry }) => nameOf(entry, 'ZooKeeper server')));
+  const names = distinctNames(records.map(({ entry }) => nameOf(entry, 'ZooKeeper server')));
   const length = lengthOf(first) >= 1000 ? ` for ${durationText(Math.round(lengthOf(first) / 1000) * 1000)}` : '';
   return [
     {
       cause: 'zk-no-quorum',
       summary:
-        `${asSentence([...names].join(' and '))} could not form or join a quorum${length}.` +
-        (peers.size > 0 ? ` The election port of ${[...peers.keys()].join(' and ')} could not be reached.` : '') +
+        `${namesText(names, true)} could not form or join a quorum${length}.` +
+        (peers.size > 0 ? ` The election port of ${listText(peers.keys())} could not be reached.` : '') +
         (searches.every(({ end }) => end) ? ' A leader was elected later.' : ' The logs show no leader afterwards.'),
       entries: [...new Set([...peers.values(), ...searches.flatMap((search) => search.records.slice(-1))])].map(
         ({ entry }) => entry,

@@ -4,6 +4,7 @@ import { isWork } from '../activity.js';
 import { type Daemon, groupBy, lastBefore, messagesOf, MINUTE_MS, named } from '../observation.js';
 import { isStart } from '../rules/conditions.js';
 import { TICK_MS } from '../rules/ensemble.js';
+import { listText } from '../words.js';
 import { duringIncidents, duringShutdowns } from './periods.js';
 import type { Entry, Finding, ProblemInput } from './problem.js';
 import { subjectOf } from './unexplained.js';
@@ -26,6 +27,12 @@ export function showsActive({ daemon, command, record, observations }: Entry): b
     )
   );
 }
+
+/** Whether a NameNode logged it, and was itself active then. */
+export const showsOwnService = ({ daemon, command, record, observations }: Entry): boolean =>
+  command === undefined &&
+  daemon?.kind === 'namenode' &&
+  (isWork(record) || observations.some((seen) => needsActive(seen) && ['active', 'unknown'].includes(seen.standing)));
 
 /** The time of the last record of these daemons. */
 export const endOf = (daemons: readonly Daemon[]): number =>
@@ -59,7 +66,7 @@ export function noActive({ entries, daemons, incidents, isExplained }: ProblemIn
   )
     return [];
   const hasZkfcs = daemons.some(({ kind }) => kind === 'zkfc');
-  const names = nameNodes.map(({ displayName }) => displayName).join(' and ');
+  const names = listText(nameNodes.map(({ displayName }) => displayName));
   const length = lengthMs >= 1000 ? `, ${durationText(lengthMs)} later` : '';
   return [
     {

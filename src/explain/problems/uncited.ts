@@ -90,12 +90,12 @@ export function uncitedFaults({ entries, daemons, incidents, isExplained }: Prob
     const worst = own[0]?.seen ?? first;
     const ms = FAULTS[name]?.minMs === undefined ? 0 : lengthMs(worst);
     const cited = own.map(({ entry }) => entry);
-    const length = ms === 0 ? '' : ` (${own.length > 1 ? 'up to ' : ''}${durationText(ms)})`;
+    const length = ms === 0 ? '' : `, with a duration of ${own.length > 1 ? 'up to ' : ''}${durationText(ms)}`;
     return [
       {
         cause,
         condition: name === 'no-space' && cause === 'journal-storage' ? 'journal-storage/no-space' : CONDITIONS[name],
-        summary: `${worst.pattern.meaning?.slice(0, -1)}${length}, according to ${subjectOf(cited)}.`,
+        summary: `${worst.pattern.meaning} ${subjectOf(cited, true)} logged this${length}.`,
         entries: cited,
         explains,
         positions: ({ observations }) => observations.find(isFault)?.positions ?? [],

@@ -3,7 +3,8 @@ import { isError, signatureOf, STRAY_ERROR } from '../input/complaints.js';
 import { countOf } from '../input/record.js';
 import { groupBy } from '../observation.js';
 import { rootExceptionOf } from '../../logs/quote.js';
-import { asSentence, isExcerpt, nameOf } from './circumstances.js';
+import { distinctNames, namesText, ownName } from '../words.js';
+import { isExcerpt, nameOf } from './circumstances.js';
 import { isHarmless } from './harmless.js';
 import { duringIncidents, duringShutdowns } from './periods.js';
 import type { Entry, Finding, ProblemInput } from './problem.js';
@@ -23,10 +24,9 @@ const TOOL = /args = \[-\w|successfully formatted|Successfully created \S+ in ZK
 
 /** The daemons that logged the entries, or else their files. */
 export function subjectOf(entries: readonly Entry[], beginsSentence = false): string {
-  const names = [...new Set(entries.map((entry) => nameOf(entry)))];
-  const shown = names.length > NAMED_DAEMONS ? [...names.slice(0, NAMED_DAEMONS - 1), 'others'] : names;
-  const text = shown.join(', ').replace(/, (?=[^,]*$)/, ' and ');
-  return beginsSentence ? asSentence(text) : text;
+  const names = distinctNames(entries.map((entry) => nameOf(entry)));
+  const shown = names.length > NAMED_DAEMONS ? [...names.slice(0, NAMED_DAEMONS - 1), ownName('others')] : names;
+  return namesText(shown, beginsSentence);
 }
 
 const exitStatusOf = ({ record }: Entry): string | undefined =>

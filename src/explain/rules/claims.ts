@@ -9,11 +9,13 @@ import {
   firstFrom,
   lastBefore,
   lengthMs,
+  type Member,
   messagesOf,
   named,
   type Observation,
 } from '../observation.js';
 import type { Scene } from '../scene.js';
+import { described, listText, type Name as Subject, nameText, ownName } from '../words.js';
 import { isStart, oldDaemon, standbyDaemons } from './conditions.js';
 import { answersText, journalAnswers } from './journal-answers.js';
 import type { Verdict, WantedLog } from './rule.js';
@@ -44,7 +46,9 @@ function withAnswers(seen: Observation): Observation {
   return { ...seen, positions: [...seen.positions, ...positions] };
 }
 
-const namesOf = (daemons: readonly Daemon[]): string => daemons.map(({ displayName }) => displayName).join(' and ');
+const namesOf = (daemons: readonly Daemon[]): string => listText(daemons.map(({ displayName }) => displayName));
+const nameOr = (member: Member | undefined, description: string): Subject =>
+  member === undefined ? described(description) : ownName(member.displayName);
 const daemonsOf = (records: readonly Observation[]): readonly Daemon[] => [...new Set(records.map((it) => it.daemon))];
 
 /** `endings` has only the first record of each message, but a daemon can have ended again after a restart. */
@@ -69,15 +73,20 @@ export function claimOf<Part extends (Claim | Intervention)['part'], Name extend
   const waitMs = evidence.map(lengthMs).find((ms) => ms > 0);
   const [first] = evidence;
   const fenced = first && lastBefore(messagesOf(first.daemon, 'should-fence'), first.at + 1)?.target;
-  const fill = (text: string): string =>
-    text
-      .replace('{target}', fenced?.displayName ?? '{from}')
-      .replace('{from}', scene.from?.displayName ?? (scene.attempt ? 'the old active' : 'the NameNode'))
-      .replace('{daemon}', first?.daemon.displayName ?? '')
-      .replace('{daemons}', () => namesOf(daemonsOf(evidence)))
-      .replace('{restart}', () => restartText(evidence, scene))
-      .replace('{to}', scene.to?.displayName ?? 'the standby')
-      .replace('{length}', waitMs === undefined ? 'the timeout' : durationText(waitMs));
+  const from = nameOr(scene.from, scene.attempt ? 'old active' : 'NameNode');
+  const values: Readonly<Record<string, () => Subject>> = {
+    target: () => (fenced === undefined ? from : ownName(fenced.displayName)),
+    from: () => from,
+    to: () => nameOr(scene.to, 'standby'),
+    daemon: () => ownName(first?.daemon.displayName ?? ''),
+    daemons: () => ownName(namesOf(daemonsOf(evidence))),
+    restart: () => ownName(restartText(evidence, scene)),
+    length: () => (waitMs === undefined ? described('timeout') : ownName(durationText(waitMs))),
+  };
+  const fill = (template: string): string =>
+    template.replace(/\{(\w+)\}/g, (field, key: string, at: number) =>
+      nameText(values[key]?.() ?? ownName(field), at === 0),
+    );
   const wanted = missing.map((log) => LOGS[log]);
   const absent = wanted.filter(({ isPresent }) => !isPresent?.(scene)).map(({ text }) => text);
   const incomplete = name === 'cannot-tell' ? wanted.map(({ text }) => `more of ${text}`) : [];
@@ -87,7 +96,7 @@ export function claimOf<Part extends (Claim | Intervention)['part'], Name extend
     part,
     name,
     variant: variant ?? null,
-    summary: fill(rule.summary).replace(/^the /, 'The ') + (answers ? ` ${answersText(answers)}` : ''),
+    summary: fill(rule.summary) + (answers ? ` ${answersText(answers)}` : ''),
     evidence: evidence.toSorted(byTime).map(withAnswers).map(evidenceOf),
     candidates,
     missingLogs: (absent.length > 0 ? absent : incomplete).map(fill),

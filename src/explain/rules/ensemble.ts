@@ -55,7 +55,7 @@ export const isDeposed = ({ daemon, at }: Observation, daemons: readonly Daemon[
   leaderAt([daemon], at) !== undefined && leaderAt(daemons, at) !== daemon;
 
 /** Only the leader expires sessions. A server whose log shows no role may be the leader, or standalone. */
-function mayLead(server: Daemon, at: number): boolean {
+export function mayLead(server: Daemon, at: number): boolean {
   const elections = messagesOf(server, 'zk-elected');
   const last = lastBefore(elections, at + 1, () => true);
   return last === undefined ? elections.length === 0 : !last.record.message.includes('FOLLOWING');

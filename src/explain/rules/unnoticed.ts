@@ -18,6 +18,8 @@ const isElectionStep = named(
 /** After each reconnection, the ZKFC that holds the lock wins it again. That neither begins nor ends an episode. */
 export function dropRepeatedElections(daemons: readonly Daemon[]): void {
   for (const zkfc of daemons.filter(({ kind }) => kind === 'zkfc')) {
+    const repeatedSteps: Observation[] = [];
+    zkfc.repeatedSteps = repeatedSteps;
     let isRepeating = false;
     zkfc.observations = zkfc.observations.filter((seen, index, observations) => {
       if (seen.name === 'lock-won')
@@ -27,6 +29,7 @@ export function dropRepeatedElections(daemons: readonly Daemon[]): void {
       if (!isRepeating) return true;
       if (seen.standing === 'promoting') seen.standing = 'active';
       if (isStart(seen) || named('activated', 'election-lost')(seen)) isRepeating = false;
+      if (isElectionStep(seen)) repeatedSteps.push(seen);
       return !isElectionStep(seen);
     });
   }

@@ -1,14 +1,15 @@
 /** What the logs of an incident show, in the form in which the failover account receives it from a lab. */
 import { accountOfMembers, type Account, type Member } from '../../account/state.js';
 import { newTakeover } from '../../account/takeover.js';
+import { type EventPlace, inEventOrder } from '../../base/event-order.js';
 import type { LabEvent } from '../../base/events.js';
 import { expired, hexadecimal } from '../../logs/events/translator.js';
 import type { Entry } from '../../recorder/entry.js';
-import { isTimed, messagesOf, named, type Observation, zkfcOf } from '../observation.js';
-import { oldDaemon } from '../rules/conditions.js';
-import { isLeading, leaderAt, sessionAt } from '../rules/ensemble.js';
+import { byTime, firstFrom, isTimed, messagesOf, named, type Observation, zkfcOf } from '../observation.js';
+import { isStart, oldDaemon } from '../rules/conditions.js';
+import { isDeposed, isLeading, leaderAt, sessionAt } from '../rules/ensemble.js';
 import type { Scene } from '../scene.js';
-import { eventsOfRecords } from '../translate.js';
+import { eventsOfRecords, type LoggedEvent } from '../translate.js';
 import { expiriesOf } from './expiries.js';
 
 /** What the diagnosis has established. A lab knows it from its faults. */
@@ -66,11 +67,11 @@ export function entriesOf(scene: Scene, period: Period, session: bigint | undefi
   const earlier = scene.daemons.flatMap((daemon) => sessionAt(daemon, (all[0]?.at ?? 0) - 1) ?? []);
   const events = eventsOfRecords([...earlier, ...all]);
   // A NameNode can still abort its promotion after it has started its services, so only the last one counts.
-  const steps = events.filter(
-    ({ event }) => !('timer' in event) && !('step' in event && event.step === 'BecameActive'),
-  );
+  const steps = withoutUncommitted(events, scene, session)
+    .filter(({ event }) => !('timer' in event) && !('step' in event && event.step === 'BecameActive'))
+    .map(({ event, seen }) => ({ event, seen: event.type === 'ElectionLeft' ? givingUpOf(seen) : seen }));
   const promotion: LabEvent = { type: 'StepLogged', step: 'BecameActive', text: 'is ACTIVE' };
-  return [
+  const entries = [
     // A log shows that a timer ran only once it has expired.
     ...expiriesOf(events).flatMap(({ timer, key, valueMs, seen }) =>
       expired({ timer, key, target: '', timeoutMs: valueMs }).map((event) => entryOf(event, seen)),
@@ -81,14 +82,50 @@ export function entriesOf(scene: Scene, period: Period, session: bigint | undefi
     ...steps.map(({ event, seen }) => entryOf(event, seen)),
     ...(session === undefined ? [] : impliedRequest(scene, session, startMs)),
     ...(scene.to === undefined ? [] : [entryOf(promotion, end, scene.to.id)]),
-  ]
-    .filter(({ seen }) => seen.at >= startMs && seen.at <= end.at)
-    .sort((a, b) => a.seen.at - b.seen.at || causalRank(a) - causalRank(b));
+  ].filter(({ seen }) => seen.at >= startMs && seen.at <= end.at);
+  return inEventOrder(entries, placeOf);
 }
 
-/** Within one millisecond, a ZKFC gives up the lock before ZooKeeper releases it, and that precedes the next lock. */
-const causalRank = ({ seen }: LoggedEntry): number =>
-  seen.daemon.kind === 'zookeeper' ? 1 : seen.standing === 'promoting' ? 2 : 0;
+const placeOf = ({ entry, seen: { at, daemon } }: LoggedEntry): EventPlace => ({
+  wallMs: at,
+  role: daemon.id,
+  kind: daemon.kind,
+  event: entry.kind === 'event' ? entry.event : undefined,
+});
+
+/** An idle elector yields within this time of its ZKFC's decision to quit. */
+const YIELD_MS = 100;
+
+/** The record with which a ZKFC that has decided to quit gives up the lock. Its elector can be blocked until then. */
+function givingUpOf(quit: Observation): Observation {
+  const { observations, repeatedSteps = [] } = quit.daemon;
+  const yielded = firstFrom(observations, quit.at, (seen) => seen.name === 'yielded' || isStart(seen));
+  if (yielded?.name !== 'yielded') return quit;
+  // However short the wait was, a blocked elector first logs the end of what it was doing.
+  if (yielded.at - quit.at <= YIELD_MS && yielded.record.line <= quit.record.line + 1) return quit;
+  // If that failed, it closes its session before it yields.
+  const isAbandoning = (seen: Observation): boolean => seen.name === 'election-abandoned' && byTime(seen, quit) > 0;
+  const abandoned = [observations, repeatedSteps].flatMap((own) => firstFrom(own, quit.at, isAbandoning) ?? []);
+  return [yielded, ...abandoned].sort(byTime)[0] ?? yielded;
+}
+
+/** If a leader had to expire the lock's session, then no earlier request to end it was committed. */
+function withoutUncommitted(
+  events: readonly LoggedEvent[],
+  { daemons, attempt }: Scene,
+  session: bigint | undefined,
+): readonly LoggedEvent[] {
+  const endsSession = ({ event, seen }: LoggedEvent): boolean =>
+    seen.daemon.kind === 'zookeeper' && 'session' in event && event.session === session;
+  const expiry = events.findLast(
+    (each) =>
+      each.event.type === 'SessionExpired' &&
+      endsSession(each) &&
+      each.seen.at <= (attempt?.at ?? Infinity) &&
+      !isDeposed(each.seen, daemons),
+  );
+  return events.filter((each) => !endsSession(each) || each.seen.at >= (expiry?.seen.at ?? -Infinity));
+}
 
 /** A standalone server logs no request to end a session, and an excerpt can lack it. Its reason then dates it. */
 function impliedRequest({ all, onset, daemons }: Scene, session: bigint, startMs: number): readonly LoggedEntry[] {

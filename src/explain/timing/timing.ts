@@ -79,9 +79,16 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
     evidence,
     failure,
     fencing,
-    notes: start.note === undefined ? [] : [start.note],
+    notes: [...(start.note === undefined ? [] : [start.note]), ...(leftInVain(phases.phases) ? [LEFT_IN_VAIN] : [])],
   };
 }
+
+const LEFT_IN_VAIN =
+  'The ZKFC left the election, but could not close its session. The session timeout may have begun before that.';
+
+const leftInVain = (phases: Incident['phases']): boolean =>
+  phases.some(({ phase }) => phase === 'detect') &&
+  phases.some(({ phase, waits }) => phase === 'expire' && waits.some(({ key }) => key === SESSION_TIMEOUT));
 
 /** The record from which a live lab also reports BecameActive. */
 function servingOf({ all, to, attempt, episode }: Scene): Observation | undefined {

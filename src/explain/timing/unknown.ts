@@ -2,9 +2,7 @@
 import { PHASES, type Phase } from '../../account/failover.js';
 import type { EndedPhase } from '../../account/takeover.js';
 import { differ, lastBefore, named, type Observation } from '../observation.js';
-import { ensembleTrouble, ensembleWasDown, heardNoOtherHost, hostUnreachable, oldDaemon } from '../rules/conditions.js';
-import { leaderLost } from '../rules/leader.js';
-import { isLeading } from '../rules/ensemble.js';
+import { ensembleTrouble, ensembleWasDown, oldDaemon } from '../rules/conditions.js';
 import { forcedTakeover } from '../rules/interventions.js';
 import { either } from '../rules/rule.js';
 import type { Scene } from '../scene.js';
@@ -15,9 +13,6 @@ type Ends = ReadonlyMap<Phase, Observation>;
 
 /** A request dates the release of the lock if the commit followed within this time. */
 const COMMIT_MS = 500;
-
-/** An idle elector yields within this time of its ZKFC's decision to quit. */
-const YIELD_MS = 100;
 
 const isEnsembleTrouble = named('zk-looking', 'zk-peer-lost', 'zk-fsync-slow');
 
@@ -47,33 +42,7 @@ const isReturn = ({ name, daemon, at }: Observation): boolean =>
   (name === 'connected' &&
     lastBefore(daemon.observations, at, named('connected', 'disconnected'))?.name !== 'disconnected');
 
-/**
- * Leaving the election ends the detection only if the ZKFC can reach ZooKeeper. If the lock was released late all the
- * same, then it was cut off or had lost only its server. A missing leader explains the delay too, unless other records
- * show that the host was cut off.
- */
-const mayBeCutOff = (scene: Scene, detect: EndedPhase | undefined): boolean =>
-  detect !== undefined &&
-  detect.endedMs > detect.beganMs &&
-  (detect.endedMs > (leaderLost(scene)?.find(isLeading)?.at ?? -Infinity) || showsCutOff(scene));
-
-const showsCutOff = (scene: Scene): boolean => either(heardNoOtherHost, hostUnreachable)(scene) !== undefined;
-
-/** A release that no record shows counts as part of the election. */
-const isReleaseLate = (phases: readonly EndedPhase[]): boolean =>
-  phases.some(({ phase, beganMs, endedMs }) => ['expire', 'elect'].includes(phase) && endedMs - beganMs > COMMIT_MS);
-
-/** The ZKFC that left the election was not that of the last active NameNode, or its elector was still blocked. */
-function isLeavingInDoubt({ all, from, episode }: Scene, ends: Ends): boolean {
-  const quit = ends.get('detect');
-  const yielded = all.find(({ name, daemon, at }) => name === 'yielded' && daemon === quit?.daemon && at >= quit.at);
-  if (differ(episode.active, from)) return true;
-  if (quit === undefined || yielded === undefined || yielded.at === quit.at) return false;
-  // However short the wait was, a blocked elector first logs the end of what it was doing.
-  return yielded.at - quit.at > YIELD_MS || yielded.record.line > quit.record.line + 1;
-}
-
-/** Without a leader, a ZKFC is disconnected whether or not it is cut off, and may have detected the failure. */
+/** Without a quorum, the request to release the lock may have been committed only after the ZKFC had quit. */
 const quitDuringOutage = (scene: Scene): boolean =>
   scene.onset.some(named('election-quit')) &&
   either(ensembleWasDown, ensembleTrouble('zk-looking'))(scene) !== undefined;
@@ -90,11 +59,8 @@ export function unknownPhasesOf(
   /** Whether the phase occurred, or may have, although no record shows its end. */
   const isOpen = (phase: Phase): boolean => {
     if (phase === 'expire' && ends.has(phase)) return ends.has('elect') && !isReleaseShown(scene, ends);
-    if (phase === 'detect' && ends.has(phase))
-      return (
-        ((hasExpired || (isReleaseLate(phases) && showsCutOff(scene))) && mayBeCutOff(scene, phases[0])) ||
-        isLeavingInDoubt(scene, ends)
-      );
+    // The ZKFC that left the election may not be that of the last active NameNode.
+    if (phase === 'detect' && ends.has(phase)) return differ(scene.episode.active, scene.from);
     if (ends.has(phase) || (isDirect && phase !== 'recover')) return false;
     if (phase === 'detect')
       return scene.hadActive && (oldDaemon(scene, 'zkfc') === undefined ? !hasExpired : quitDuringOutage(scene));

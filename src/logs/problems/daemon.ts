@@ -86,6 +86,7 @@ export const DAEMON_PROBLEMS: readonly KnownProblem[] = [
     // HDFS itself refuses a mkdir in safe mode with one of these texts.
     requires: /^(?!.*Cannot create directory[^\n]*\n?[^\n]*safe ?mode)/is,
     summary: 'it could not create or access [{path}|a local file]',
+    relayed: true,
   },
   {
     cause: 'storage-unusable',
@@ -98,6 +99,7 @@ export const DAEMON_PROBLEMS: readonly KnownProblem[] = [
     details: ['Directory {path} is in'],
     by: 'NameNode',
     summary: 'its storage directory[ {path}] does not exist or is not accessible',
+    relayed: true,
   },
   {
     cause: 'storage-unusable',
@@ -167,6 +169,7 @@ export const DAEMON_PROBLEMS: readonly KnownProblem[] = [
     variant: 'inconsistent',
     text: ['Directory {path} is in an inconsistent state: {argument}'],
     summary: 'its storage directory {path} is inconsistent: {argument}',
+    relayed: true,
   },
 
   // Configuration files
@@ -224,12 +227,14 @@ export const DAEMON_PROBLEMS: readonly KnownProblem[] = [
     variant: 'process',
     text: ['Too many open files', 'unable to create new native thread', 'unable to create native thread'],
     summary: 'it reached a limit on open files or threads[: {reason}]',
+    relayed: true,
   },
   {
     cause: 'resource-limit',
     variant: 'rpc-size',
     text: ['Requested data length {count} is longer than maximum configured RPC length'],
     summary: 'it rejected an RPC of {count} bytes as too long',
+    relayed: true,
   },
   {
     cause: 'out-of-memory',
@@ -257,6 +262,7 @@ export const DAEMON_PROBLEMS: readonly KnownProblem[] = [
     ],
     harmless: true,
     summary: 'its class path or Java release does not match its code[: {reason}][: {argument} was not found]',
+    relayed: true,
   },
   {
     cause: 'installation',

@@ -13,6 +13,8 @@ export interface KnownProblem extends Pick<Wordings, 'text' | 'details'> {
    * `{reason}` is its innermost exception. A part in square brackets is left out if it lacks a value.
    */
   readonly summary: string;
+  /** A JournalNode can answer a call with this failure of its own. The summary is then about that JournalNode. */
+  readonly relayed?: true;
   /** Replaces the condition that the cause and the variant map to. */
   readonly condition?: ConditionRef;
   readonly missingLogs?: readonly string[];

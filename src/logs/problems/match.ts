@@ -79,21 +79,25 @@ function withDetails(row: KnownProblem, hit: Hit): Hit {
 }
 
 /** The row's summary, with the values of this record. */
-export function summaryOf(row: KnownProblem, { record: { message }, values }: Hit): string {
+export const summaryOf = (row: KnownProblem, hit: Hit): string => filled(row.summary, valuesOf(row, hit));
+
+/** The values that the row's summary names. */
+export function valuesOf(row: KnownProblem, { record: { message }, values }: Hit): Record<string, string | undefined> {
   const reason = rootExceptionOf(message)?.text.replace(/^(?:[a-z]\w*\.)+/, '');
   const failure = findFailure(message)?.kind;
-  return filled(row.summary, {
+  const all: Record<string, string | undefined> = {
     ...values,
     reason:
-      reason && reason.length > MAX_REASON_CHARS ? reason.slice(0, MAX_REASON_CHARS).replace(/\S*$/, '...') : reason,
+      reason && reason.length > MAX_REASON_CHARS ? reason.slice(0, MAX_REASON_CHARS).replace(/\S*$/, '[...]') : reason,
     failure: failure && FAILURE_TEXTS[failure],
-  });
+  };
+  return Object.fromEntries(row.summary.matchAll(/\{(\w+)\}/g).map(([, name = '']) => [name, all[name]]));
 }
 
 /** Fills in `{name}`, and `[text|fallback]`, whose text is left out if it lacks a value. */
 function filled(template: string, values: Readonly<Record<string, string | undefined>>): string {
   return template.replace(/\[([^\]|]*)\|?([^\]]*)\]|\{(\w+)\}/g, (_, part: string, fallback: string, name?: string) => {
-    if (name !== undefined) return values[name]?.replaceAll('\n', '').replace(/(?<!\.)[.:]?\s*$/, '') ?? 'unknown';
+    if (name !== undefined) return values[name]?.replaceAll('\n', '').replace(/(?:\.+|:)?\s*$/, '') ?? 'unknown';
     const isComplete = [...part.matchAll(/\{(\w+)\}/g)].every(([, each = '']) => values[each]);
     return isComplete ? filled(part, values) : fallback;
   });

@@ -211,6 +211,7 @@ export const NAMENODE_PROBLEMS: readonly KnownProblem[] = [
     condition: 'version-mismatch/not-finalized',
     text: ['previous fs state should not exist during upgrade'],
     summary: 'it cannot begin an upgrade, because the previous upgrade is neither finalized nor rolled back',
+    relayed: true,
   },
   {
     cause: 'version-mismatch',
@@ -395,7 +396,12 @@ export const GENERAL_CAUSES: readonly KnownProblem[] = [
     harmless: true,
     summary: 'ZooKeeper denied access[: {reason}]',
   },
-  { cause: 'out-of-memory', text: textOf('out-of-memory'), summary: 'its JVM ran out of memory[: {reason}]' },
+  {
+    cause: 'out-of-memory',
+    text: textOf('out-of-memory'),
+    summary: 'its JVM ran out of memory[: {reason}]',
+    relayed: true,
+  },
   {
     cause: 'journal-storage',
     variant: 'no-space',
@@ -403,6 +409,7 @@ export const GENERAL_CAUSES: readonly KnownProblem[] = [
     only: 'journalnode',
     harmless: true,
     summary: 'its disk is full',
+    relayed: true,
   },
   {
     cause: 'journal-storage',

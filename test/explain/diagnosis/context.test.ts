@@ -15,6 +15,7 @@ const signal = (seconds, logger) => at(seconds, `${logger}: RECEIVED SIGNAL 15: 
 const banner = (seconds, args) =>
   at(seconds, `namenode.NameNode: STARTUP_MSG:\nSTARTUP_MSG: Starting NameNode\nSTARTUP_MSG:   args = [${args}]`);
 const standby = (seconds) => at(seconds, 'namenode.FSNamesystem: Starting services required for standby state');
+const peer = log('namenode', 'elm', standby(0));
 const quit = (seconds, node) => at(seconds, `ha.ZKFailoverController: Quitting master election for ${node}`);
 const died = (seconds) => [
   at(seconds, `ha.HealthMonitor: Transport-level exception trying to monitor health of ${OAK}`, 'WARN'),
@@ -72,8 +73,12 @@ describe("a command's output", () => {
   );
 
   test('of a format does not hide the start that follows in the same container', async () => {
-    const lines = [banner(0, '-format'), WORK, banner(5, ''), standby(6), roll(60)];
-    expect((await explain(log('namenode', 'oak', ...lines))).verdict).toBe('healthy');
+    const promotion = [
+      at(7, 'namenode.FSNamesystem: Starting services required for active state'),
+      at(8, 'namenode.FSNamesystem: Will take over writing edit logs at txnid 1'),
+    ];
+    const lines = [banner(0, '-format'), WORK, banner(5, ''), standby(6), promotion, roll(60)];
+    expect((await explain([log('namenode', 'oak', ...lines), peer])).verdict).toBe('healthy');
   });
 });
 
@@ -92,14 +97,14 @@ describe('the final state', () => {
     ['problem', 'a JournalNode that stays down', [active(), log('journalnode', 'ash', signal(9, 'a.JournalNode'))]],
     ['problem', 'a dead DataNode', [active(lost)]],
     ['problem', 'a dead DataNode and a new one', [active(lost, joined('192.0.2.9:9866'))]],
-    ['healthy', 'a DataNode that came back', [active(lost, joined('192.0.2.8:9866'))]],
+    ['healthy', 'a DataNode that came back', [active(lost, joined('192.0.2.8:9866')), peer]],
   ])('is %s with %s', async (verdict, _, files) => {
     expect((await explain(files)).verdict).toBe(verdict);
   });
 
   test.each([
     ['a stop', [active(), stopped(100)]],
-    ['a dead DataNode', [active(lost)]],
+    ['a dead DataNode', [active(lost), peer]],
   ])('is that at the end of the specified period, with %s', async (_, files) => {
     expect((await explain(files, { since: '2023-11-14 22:20' })).verdict).toBe('cannot-tell');
     expect((await explain(files, { until: '2023-11-14 22:14' })).verdict).toBe('healthy');

@@ -16,24 +16,26 @@ const roll = (seconds) => at(seconds, `INFO namenode.FSNamesystem: Roll Edit Log
 const ROLLS = repeated(40, (index) => roll(index - 40));
 const active = (...lines) => log('hadoop-hdfs-namenode-oak.log', ROLLS, ...lines);
 const standby = (seconds) => at(seconds, 'INFO namenode.FSNamesystem: Starting services required for standby state');
+const peer = log('hadoop-hdfs-namenode-elm.log', standby(-40));
 const started = (seconds) => at(seconds, 'INFO namenode.NameNode: STARTUP_MSG:\nSTARTUP_MSG: Starting NameNode');
 const SHUTDOWN = 'INFO namenode.NameNode: SHUTDOWN_MSG:\nSHUTDOWN_MSG: Shutting down NameNode at oak/192.0.2.1';
 const UNKNOWN = 'ERROR namenode.Widget: Widget 7 broke\na.b.OuterException: x\nCaused by: a.b.InnerException: the root';
 const RETRY = 'INFO ipc.Client: Retrying connect to server: j/192.0.2.7:8485. Already tried 1 time(s)';
 const DROPPED = 'WARN client.QuorumJournalManager: Remote journal 192.0.2.7:8485 failed to write txns 5-5.';
+const PAUSE = 'INFO util.JvmPauseMonitor: Detected pause in JVM or host machine';
 const FINALIZED = 'INFO namenode.FileJournalManager: Finalizing edits file /n/edits_inprogress_5 -> /n/edits_5-6';
 const noise = (count, from = 0) =>
   repeated(count, (index) => at(from + index / 1000, `INFO hdfs.StateChange: ${'DIR* completeFile '.repeat(9)}`));
 
 test.each([
-  ['healthy', 'an active NameNode', [active()]],
+  ['healthy', 'an active NameNode and its standby', [active(), peer]],
   [
     'healthy',
     "a client's own error",
-    [active(at(1, 'WARN ipc.Server: Operation READ is not supported in state standby'))],
+    [active(at(1, 'WARN ipc.Server: Operation READ is not supported in state standby')), peer],
   ],
-  ['healthy', 'a JournalNode that came back', [active(at(1, DROPPED), at(120, FINALIZED))]],
-  ['healthy', 'a short pause', [active(at(1, 'INFO util.JvmPauseMonitor: Detected pause in JVM or host machine'))]],
+  ['healthy', 'a JournalNode that came back', [active(at(1, DROPPED), at(120, FINALIZED)), peer]],
+  ['healthy', 'a short pause', [active(at(1, PAUSE)), peer]],
   ['problem', 'an unknown error', [active(at(1, UNKNOWN), roll(2))]],
   ['problem', 'an unknown warning with an exception', [active(at(1, UNKNOWN.replace('ERROR', 'WARN')), roll(2))]],
   ['problem', 'a flood of warnings', [active(repeated(20, (index) => at(index, 'WARN a.B: Unable to frob')))]],
@@ -55,11 +57,12 @@ test.each([
   ],
   ['cannot-tell', 'prose', [log('notes.txt', 'It does not work.')]],
   ['cannot-tell', "another program's log", [log('app.log', at(0, 'INFO a.B: fine'))]],
+  ['cannot-tell', 'an active NameNode alone', [active()]],
   ['cannot-tell', 'a standby alone', [log('namenode.log', standby(0))]],
   ['cannot-tell', 'an unfinished start', [active(), log('hadoop-hdfs-namenode-elm.log', started(0))]],
-  ['cannot-tell', 'a file that was not understood', [active(), log('zkfc.log', 'levl=3 msg=broken')]],
-  ['cannot-tell', 'a file that was skipped', [active(), { name: 'zkfc.log', text: '\u0001\u0002' }]],
-  ['cannot-tell', 'lines without a level', [active(), log('zkfc.log', at(0, 'E broken'))]],
+  ['cannot-tell', 'a file that was not understood', [active(), peer, log('zkfc.log', 'levl=3 msg=broken')]],
+  ['cannot-tell', 'a file that was skipped', [active(), peer, { name: 'zkfc.log', text: '\u0001\u0002' }]],
+  ['cannot-tell', 'lines without a level', [active(), peer, log('zkfc.log', at(0, 'E broken'))]],
   ['cannot-tell', 'a log that ends early', [active(), log('hadoop-hdfs-namenode-elm.log', standby(-9000))]],
   ['cannot-tell', 'a takeover that only JournalNodes logged', filesOf('namenode-died', /journalnode/)],
 ])('%s: %s', async (verdict, _, sources) => {

@@ -1,12 +1,10 @@
 /** Compares the phases that `explain` finds in the logs of a run with those that the panel showed. */
 import { PHASES } from '../../../src/account/failover.js';
-import { outagesOf } from '../../../src/dashboard/history/outages.js';
 import { explain } from '../../../src/api/explain.js';
 import { mappedRoles } from '../../../src/base/cluster-map.js';
 import { simulatedLogs } from '../../explain/truth/record.mjs';
 import { TRANSIT_MS } from '../account-judge.js';
-import { gapsOf } from './judge.js';
-import { historiesOf, runOutages, takeoversOf } from './run.js';
+import { runOutages, takeoversOf } from './run.js';
 
 /** A step is logged as it occurs, and a timestamp drops the fraction of its millisecond. */
 const TIMESTAMP_MS = 1;
@@ -47,7 +45,7 @@ export async function recordRun(seed, options) {
     .map(timeOf)
     .filter((atMs) => follows(atMs, repairsMs, RETRANSMISSION_MS) || follows(atMs, injectedMs, transitMs));
   const faultsMs = [...injectedMs, ...delayedMs, ...unloggedResumptionsOf(run, textOf)];
-  return { seed, logs, takeovers: takeoversOf(run), faultsMs, vainReturnsMs: vainReturnsOf(run) };
+  return { seed, logs, takeovers: takeoversOf(run), faultsMs, entries: run.entries };
 }
 
 /**
@@ -63,22 +61,6 @@ function unloggedResumptionsOf({ entries }, textOf) {
     const recordsMs = (textOf(event.target).match(/^\d{4}-.{18}/gm) ?? []).map(timeOf);
     return recordsMs.some((ms) => pause.wallMs < ms && ms < wallMs + REACTION_MS) ? [] : wallMs;
   });
-}
-
-/** When the panel saw the old active return, and counted anew, although it failed again before any write. */
-function vainReturnsOf(run) {
-  const { services } = [...historiesOf(run)].at(-1);
-  const endsMs = outagesOf(services, run.endMs)
-    .map(({ outage }) => outage)
-    .filter(({ takeovers }) => takeovers.length === 0)
-    .map(({ endedMs }) => endedMs);
-  // The outage goes on if the NameNode resumes without a journal.
-  const resumptionsMs = run.entries.flatMap(({ event, wallMs }) =>
-    event?.type === 'RoleResumed' && event.target.startsWith('nn') ? wallMs : [],
-  );
-  return [...endsMs, ...resumptionsMs].filter((atMs) =>
-    gapsOf(run).some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs),
-  );
 }
 
 /** When each phase ended. One that did not occur ended with the one before it. */
@@ -101,26 +83,37 @@ function failedDifferences(panel, logs = []) {
   return [`the panel has [${shown}], but explain [${found}]`];
 }
 
-function differencesOf({ beganMs, phases, failedPromotions }, incident, { faultsMs, vainReturnsMs }) {
+/**
+ * The panel has no phase detect for a ZKFC that is cut off from ZooKeeper, but no log shows such a cut. `explain` ends
+ * that phase when the ZKFC leaves the election, so the simulator's own event is the truth.
+ */
+function leavingOf({ beganMs, phases }, entries) {
+  if (phases.some(({ phase }) => phase === 'detect')) return undefined;
+  const holder = entries.findLast(({ event, wallMs }) => event?.type === 'LockCreated' && wallMs <= beganMs)?.role;
+  const isLeaving = ({ event, role }) => role === holder && event?.type === 'ElectionLeft';
+  return entries.find((entry) => isLeaving(entry) && beganMs <= entry.wallMs && entry.wallMs <= phases[0].endedMs);
+}
+
+function differencesOf(takeover, incident, { faultsMs, entries }) {
+  const { beganMs, phases, failedPromotions } = takeover;
   const { startMs, startUncertaintyMs, unknownPhases = [] } = incident;
   const panel = endsOf(beganMs, (name) => {
     const ended = phases.find(({ phase }) => phase === name);
     return ended && ended.endedMs - ended.beganMs;
   });
+  if (incident.phases.some(({ phase }) => phase === 'detect'))
+    panel.detect = leavingOf(takeover, entries)?.wallMs ?? panel.detect;
   const logs = endsOf(startMs, (name) => incident.phases.find(({ phase }) => phase === name)?.durationMs);
   // No log marks most faults, so the first phase is compared from the later of the two starts.
   const fromMs = Math.max(beganMs, startMs);
-  // Logs do not show such a return. If the lock had moved before it, explain has the phases of that first attempt.
-  const hasFirstAttempt = vainReturnsMs.some((atMs) => logs.fence < atMs && atMs <= beganMs);
   const differences = LOGGED.flatMap((phase, index) => {
-    if (hasFirstAttempt && index < LOGGED.indexOf('recover')) return [];
     if (unknownPhases.includes(phase) && unknownPhases.includes(LOGGED[index + 1])) return [];
     if (![...phases, ...incident.phases].some((each) => each.phase === phase)) return [];
     const errorMs = Math.max(fromMs, logs[phase]) - Math.max(fromMs, panel[phase]);
     const isClose = Math.abs(errorMs) <= (TOLERANCES_MS[phase] ?? TIMESTAMP_MS);
     return isClose ? [] : `the end of ${phase} differs by ${Math.round(errorMs)} ms`;
   });
-  if (!hasFirstAttempt) differences.push(...failedDifferences(failedPromotions, incident.failedPromotions));
+  differences.push(...failedDifferences(failedPromotions, incident.failedPromotions));
   // The start dates the trigger, which can be any of the faults. Without an uncertainty, that is said to be earlier.
   const isDated = [beganMs, ...faultsMs].some(
     (atMs) =>
