@@ -117,7 +117,7 @@ export function gapText(gap: Gap): string {
     case 'peer':
       return `Only ${gap.daemon.displayName} has a NameNode log here. Add the logs of the other NameNodes.`;
     case 'beginning':
-      return `The log of ${gap.daemon.displayName} begins after the start of the specified period. Add its older files.`;
+      return `The log of ${gap.daemon.displayName} begins after the specified period does. Add its older files.`;
     case 'promotion':
       return `${gap.daemon.displayName} became active, but that part of its log is missing.`;
     case 'active':
