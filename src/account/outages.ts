@@ -2,7 +2,7 @@
 import { SLOW_CALL_MS } from '../base/timer-report.js';
 import { charged, type Interval } from './charges.js';
 import { NAMED_MS, type Outage } from './outage.js';
-import { causeText, withParts, type Named } from './parts.js';
+import { causeText, names, withParts, type Named } from './parts.js';
 import { stageOf } from './progress.js';
 import { affectsPath, inForce, SAME_COMMAND_MS, since } from './reach.js';
 import { slowersOf, stallOf, type Stall } from './stall.js';
@@ -21,7 +21,8 @@ export interface Outages {
 }
 
 interface Open extends Outage {
-  /** The time of its latest entry. */
+  /** The time of its latest entry, and the end of its latest interval. */
+  readonly latestMs: number;
   readonly chargedMs: number;
   /** Charging is most of a fold's work, and a short outage names no fault. It is put off until the outage is long. */
   readonly uncharged: readonly Interval[];
@@ -43,6 +44,8 @@ const KEPT_OUTAGES = 10_000;
 const KEPT_TAKEOVERS = 4;
 /** An acknowledgement that was sent before a fault can arrive this long after it. */
 const IN_FLIGHT_MS = 1000;
+/** Most entries come in bursts. A shorter interval between two of them counts as part of the next one. */
+const BURST_MS = 20;
 /** Two outages that are at most this far apart count as one. */
 const MOMENT_MS = 50;
 
@@ -68,19 +71,20 @@ export function openOutageOf({ open }: Outages, account: Account, nowMs: number)
   return { ...chargedUntil(open, account, nowMs), stage: stageOf(account) };
 }
 
-const newCharges = (chargedMs: number) => ({ chargedMs, charges: [], uncharged: [] });
+const newCharges = (atMs: number) => ({ latestMs: atMs, chargedMs: atMs, charges: [], uncharged: [] });
 
 function chargedUntil(open: Open, account: Account, toMs: number): Open {
-  if (toMs <= open.chargedMs) return open;
+  if (toMs - open.chargedMs < BURST_MS) return toMs > open.latestMs ? { ...open, latestMs: toMs } : open;
   const uncharged = [...open.uncharged, { account, fromMs: open.chargedMs, toMs }];
-  if (toMs - open.beganMs < NAMED_MS) return { ...open, chargedMs: toMs, uncharged };
+  if (toMs - open.beganMs < NAMED_MS) return { ...open, ...newCharges(toMs), uncharged };
   const charges = uncharged.reduce((all, interval) => charged(all, interval, open.cause), open.charges);
   return { ...open, ...newCharges(toMs), charges };
 }
 
 function renamed<T extends Named>(account: Account, culprit: T): T {
   const parts = partsOf(account, culprit);
-  return parts.length === culprit.disturbanceIds?.length ? withParts(culprit, parts) : culprit;
+  const isRenamed = parts.length === culprit.disturbanceIds?.length && !parts.every((each) => names(culprit, each));
+  return isRenamed ? withParts(culprit, parts) : culprit;
 }
 
 /** Ends the open outage where it stands, because nothing more will be observed of it. */
@@ -97,7 +101,7 @@ function appended(outages: Outages, outage: Outage): Outages {
 }
 
 function withEnd(outages: Outages, open: Open, to: string | undefined): Outages {
-  const { beganMs, chargedMs: endedMs, from, cause, charges, takeovers, isSlow } = open;
+  const { beganMs, latestMs: endedMs, from, cause, charges, takeovers, isSlow } = open;
   if (isSlow && endedMs - beganMs < LONG_MS) return { ...outages, open: undefined, closed: open };
   const outage = { beganMs, endedMs, from, to, cause, charges, takeovers };
   const next = { ...appended(outages, outage), open: undefined, closed: { ...open, gap: undefined } };
@@ -143,10 +147,10 @@ function symptomOf(account: Account): string | undefined {
 function withBeginning(outages: Outages, from: string, stall: Stall, atMs: number): Outages & { readonly open: Open } {
   const { ended, closed } = outages;
   const { slowSinceMs, isWrite = false } = stall;
-  const beganMs = Math.max(slowSinceMs ?? atMs, closed?.chargedMs ?? -Infinity);
+  const beganMs = Math.max(slowSinceMs ?? atMs, closed?.latestMs ?? -Infinity);
   // No write has shown that it recovered from a slow roll, and the next one is not reported until it is slow too.
   const apartMs = closed?.isSlow && !closed.isWrite ? SLOW_CALL_MS : MOMENT_MS;
-  if (closed !== undefined && beganMs - closed.chargedMs <= apartMs && !(closed.isWrite && isWrite))
+  if (closed !== undefined && beganMs - closed.latestMs <= apartMs && !(closed.isWrite && isWrite))
     return { ...outages, open: closed, ended: ended.at(-1)?.beganMs === closed.beganMs ? ended.slice(0, -1) : ended };
   const start = { beganMs, from, cause: causeFrom([], beganMs), takeovers: [], ...newCharges(beganMs) };
   return { ...outages, open: { ...start, isSlow: slowSinceMs !== undefined, isWrite, isOfFailover: true } };

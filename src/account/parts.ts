@@ -24,6 +24,7 @@ export const partText = (part: Part): string =>
 export const causeText = ({ parts }: Named): string => parts.map(partText).join(' and ');
 
 function isSamePart(a: Part, b: Part): boolean {
+  if (a === b) return true;
   if ('text' in a || 'text' in b) return partText(a) === partText(b);
   if ('verb' in a && 'verb' in b) return a.verb === b.verb && a.target === b.target;
   return 'fault' in a && 'fault' in b && JSON.stringify(a.fault) === JSON.stringify(b.fault);

@@ -198,9 +198,9 @@ const cutOffBy = rememberLast((model: Model, zkfc: Member): Disturbance | undefi
 
 /** What keeps a ZKFC's heartbeats from a working ensemble, so that its session will expire. */
 export function heartbeatBlocker(account: Account, id: string | undefined): Disturbance | undefined {
-  const zkfc = memberOf(account, id);
-  const mayMatter = (each: Disturbance): boolean => each.fault !== undefined || each.role === id;
-  return zkfc && inForce(account).some(mayMatter) ? cutOffBy(faultModelOf(account), zkfc) : undefined;
+  const [zkfc, among] = [memberOf(account, id), inForce(account)];
+  if (zkfc && among.some(({ fault }) => fault !== undefined)) return cutOffBy(faultModelOf(account), zkfc);
+  return zkfc && among.find((each) => isHalted([each], id));
 }
 
 /** Since when the lock's session has had no heartbeats, if that is known. */
