@@ -6,8 +6,8 @@ import { CONNECT_RETRY_INTERVAL } from '../base/timer-keys.js';
 import { all, any, obstaclesOf } from '../takeover/tree.js';
 import { names, type Named } from './parts.js';
 import { successorsOf, type Stage } from './progress.js';
-import { isHalted, linkLevel } from './reach.js';
-import { factsOf, memberOf, monitoredBy, type Account, type Disturbance, type Member } from './state.js';
+import { inForce, isHalted, linkLevel } from './reach.js';
+import { factsOf, memberOf, monitoredBy, votersOf, type Account, type Disturbance, type Member } from './state.js';
 import { isPast, type Takeover } from './takeover.js';
 import { culpritsOf, electionFaultsOf, fails, lockSilentSince, modelOf } from './world.js';
 import type { Model, Need, Some } from './world.js';
@@ -21,9 +21,15 @@ export interface Awaited {
 /** Hadoop's defaults, for timeouts that no event has shown. */
 const [SESSION_MS, CHECK_MS, HEALTH_MS, THREAD_DUMP_MS] = [10_000, 1000, 45_000, 20_000];
 
+/** Until a follower has noticed that the leader is frozen, a quorum of the others would be of no use. */
+function presentModelOf(account: Account): Model {
+  const isFrozen = inForce(account).some(({ kind, role }) => kind === 'paused' && role === account.leader);
+  return modelOf(account, undefined, isFrozen && !votersOf(account).some(({ id }) => factsOf(account, id).isLooking));
+}
+
 /** `cause` is that of the outage. It has made the takeover necessary, which is not to prolong it. */
 export function awaitedOf(account: Account, stage: Stage | undefined, cause: Named): readonly Awaited[] {
-  const model = modelOf(account);
+  const model = presentModelOf(account);
   const steps = stage === undefined ? [] : stepOf(model, stage.takeover);
   const active = memberOf(account, account.active);
   if (active === undefined || isPast(stage?.takeover, 'elect')) return steps;
@@ -38,7 +44,7 @@ export function awaitedOf(account: Account, stage: Stage | undefined, cause: Nam
 
 /** The faults in force for which the next step of a takeover is known to be waiting. */
 export const stepCulprits = (account: Account, { takeover }: Stage): Some =>
-  stepOf(modelOf(account), takeover).flatMap(({ faults, sinceMs }) => (sinceMs === undefined ? faults : []));
+  stepOf(presentModelOf(account), takeover).flatMap(({ faults, sinceMs }) => (sinceMs === undefined ? faults : []));
 
 /** A JournalNode that has missed an edit stays out of the quorum, so a call can wait although a majority runs. */
 function callCulprits(model: Model, nameNode: Member, need: Need): Some {

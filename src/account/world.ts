@@ -30,7 +30,8 @@ export const CLIENT: Peer = { id: 'client' };
 
 export const fails = ({ level }: Need): boolean => level === 'failed';
 
-export function modelOf(account: Account, among: Some = inForce(account)): Model {
+/** With `keepsLeader`, no other ZooKeeper server may replace the present leader. */
+export function modelOf(account: Account, among: Some = inForce(account), keepsLeader = false): Model {
   const [servers, voters] = [membersOf(account, 'zookeeper'), votersOf(account)];
   const world = {
     conditions: conditionsOf(account, among, () => model),
@@ -43,7 +44,9 @@ export function modelOf(account: Account, among: Some = inForce(account)): Model
     zkfcOf: ({ zkfc }: Member) => memberOf(account, zkfc),
     methodCount: () => 1,
     voters,
-    electable: voters.filter(({ sid }) => weightOf(account.groups, sid) > 0),
+    electable: voters.filter(({ id, sid }) =>
+      keepsLeader ? id === account.leader : weightOf(account.groups, sid) > 0,
+    ),
     leader: voters.find(({ id }) => id === account.leader),
     isQuorum: (counts: (voter: Member) => boolean) => formQuorum(account, counts),
     serversOf: () => servers,

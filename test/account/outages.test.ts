@@ -179,6 +179,11 @@ test.each([
     { 'zk1 paused': ['elect', 7] },
     [frozen(-9, 9000, 'zk1'), VACANT, disconnected(6500, 'zkfc2'), takeover(7000)],
   ],
+  ...[frozen(-9, 9000, 'zk1'), killed(-9, 'zk1'), the.injected(-9, cut('zk1'))].map((follower, index) => [
+    `a follower that is of no use until the frozen leader is noticed (${index})`,
+    { 'zk3 paused': ['elect', 3] },
+    [follower, VACANT, frozen(16, 3000, 'zk3'), takeover(3010)],
+  ]),
   [
     'a frozen ZKFC whose health check would not have timed out yet',
     { 'nn1 paused': ['expire', 10] },

@@ -18,8 +18,11 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
     ];
 const seeds = [...seedsOf(1, 8), ...productionSeeds(2), ...HARD_SEEDS];
 
-/** Wrong answers that remain. */
-const KNOWN = {};
+/**
+ * Wrong answers that remain. Here the start that should have ended a stop failed, because the host had no power. No
+ * event shows that start, so the stop is still charged beside the power loss.
+ */
+const KNOWN = { 700177: ['0.9–90.0 s: "nn1 stopped" is named for recover, and changes nothing'] };
 
 async function trialOf(seed, drawn) {
   const trial = await runTrial(seed, drawn);
