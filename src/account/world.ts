@@ -111,14 +111,14 @@ function conditionsOf(account: Account, among: Some, model: () => Model): Partia
   };
 }
 
-/** A role that is down cannot start on a host that has lost power since, and a NameNode's start reads the journal. */
+/** A later power loss would have ended the role anyway, and keeps it down. A NameNode's start reads the journal. */
 function absenceOf({ account, among, journalOf }: Model, role: Member, end: Disturbance): Hindrance {
   const { launchedMs = -Infinity, failedStartMs = -Infinity } = factsOf(account, role.id);
   const isLoading = role.kind === 'namenode' && launchedMs > Math.max(end.atMs, failedStartMs);
   const power = among
     .slice(among.indexOf(end) + 1)
-    .filter(({ injected }) => injected?.verb === 'lost power' && injected.target === role.host);
-  return { level: 'failed', causes: [end, ...power], requires: isLoading ? journalOf(role) : undefined };
+    .find(({ injected }) => injected?.verb === 'lost power' && injected.target === role.host);
+  return { level: 'failed', causes: [power ?? end], requires: isLoading ? journalOf(role) : undefined };
 }
 
 export function diskLevel({ fault }: Disturbance, role: Member): Level | undefined {

@@ -253,6 +253,17 @@ test.each([
   expect(Object.fromEntries(prolongedBy.map(({ phase, ms }) => [phase, ms]))).toEqual({ expire, fence });
 });
 
+test.each([
+  ['a kill', killed(-500, 'nn1')],
+  ['a stop', the.stopped(-500, 'nn1')],
+  ['an abort', the.aborted(-500, 'nn1')],
+])('a power loss takes the place of %s before it', (_, end) => {
+  const [{ prolongedBy }] = outageRecords(listAfter(end, the.gone(0, 'm1'), slowlyFenced(10_000, 15_000)));
+  expect(prolongedBy.filter(({ phase }) => phase === 'fence')).toEqual([
+    { fault: 'm1 lost power', phase: 'fence', ms: 15_000 },
+  ]);
+});
+
 test('the time before the last failover of an outage has no phase', () => {
   const first = [POWER_LOSS, the.safeMode(-9, 'nn2', 'startup'), slowlyFenced(10_000, 15_000)];
   const handover = [the.ceded(30_000, 'zkfc2'), the.became(30_005, 'nn2', 'STANDBY'), the.closed(30_010, 8n)];

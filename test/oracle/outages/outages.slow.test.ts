@@ -18,12 +18,6 @@ const HARD_SEEDS = process.env.ORACLE_SEEDS
     ];
 const seeds = [...seedsOf(1, 8), ...productionSeeds(2), ...HARD_SEEDS];
 
-/**
- * Wrong answers that remain. Here the start that should have ended a stop failed, because the host had no power. No
- * event shows that start, so the stop is still charged beside the power loss.
- */
-const KNOWN = { 700177: ['0.9–90.0 s: "nn1 stopped" is named for recover, and changes nothing'] };
-
 async function trialOf(seed, drawn) {
   const trial = await runTrial(seed, drawn);
   return { ...trial, listed: listedOf([...historiesOf(trial.run)].at(-1), trial.run) };
@@ -44,7 +38,7 @@ afterAll(() => {
 test.for(seeds)('the events give every outage, with the faults that prolonged it: seed %i', async (seed) => {
   const trial = await trialOf(seed);
   const faults = trial.run.injected.map(({ names }) => names[0]).join('; ');
-  expect(await complaintsAbout(trial, trial.listed), faults).toEqual(KNOWN[seed] ?? []);
+  expect(await complaintsAbout(trial, trial.listed), faults).toEqual([]);
 });
 
 test.for([14_000, 30_000, 50_000])(
