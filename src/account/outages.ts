@@ -71,7 +71,9 @@ export function openOutageOf({ open }: Outages, account: Account, nowMs: number)
   return { ...chargedUntil(open, account, nowMs), stage: stageOf(account) };
 }
 
-const newCharges = (atMs: number) => ({ latestMs: atMs, chargedMs: atMs, charges: [], uncharged: [] });
+type Charging = Pick<Open, 'latestMs' | 'chargedMs' | 'charges' | 'uncharged'>;
+
+const newCharges = (atMs: number): Charging => ({ latestMs: atMs, chargedMs: atMs, charges: [], uncharged: [] });
 
 function chargedUntil(open: Open, account: Account, toMs: number): Open {
   if (toMs - open.chargedMs < BURST_MS) return toMs > open.latestMs ? { ...open, latestMs: toMs } : open;

@@ -11,7 +11,7 @@ export function milestonesOf(run) {
   if (known.has(run)) return known.get(run);
   const writes = run.acks.map(({ by, atMs }) => ({ role: by, wallMs: atMs, event: { type: 'Write' } }));
   const milestones = [{ atMs: -Infinity, stage: HELD }];
-  let lock;
+  let lock: { session: bigint; nameNode: string } | undefined;
   for (const { event, role, wallMs: atMs } of [...run.entries, ...writes].sort((a, b) => a.wallMs - b.wallMs)) {
     const { stage } = milestones.at(-1);
     const reach = (next) => milestones.push({ atMs, stage: next, role: next === FREE ? undefined : role });
