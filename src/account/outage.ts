@@ -1,6 +1,6 @@
 /** An outage is a time in which a nameservice could not acknowledge a write. Times are those of the wall clock. */
 import type { Holdup, Phase } from './failover.js';
-import { causeText, names, partText, withParts, type Named } from './parts.js';
+import { causeText, distinctParts, names, partText, type Named } from './parts.js';
 import type { Stage } from './progress.js';
 import type { Cause, Period, Promoted } from './takeover.js';
 
@@ -78,5 +78,5 @@ export const prolongedBy = (outage: Outage): readonly Holdup[] =>
 /** The cause, and then the other faults that prolonged the outage. */
 export function causesOf(outage: Outage): readonly string[] {
   const others = holdupsOf(outage).filter((each) => !names(outage.cause, each));
-  return [causeText(outage.cause), ...withParts({}, others).parts.map(partText)];
+  return [causeText(outage.cause), ...distinctParts(others).map(partText)];
 }

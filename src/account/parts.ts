@@ -34,9 +34,11 @@ function isSamePart(a: Part, b: Part): boolean {
 export const names = (whole: Named, some: Named): boolean =>
   some.parts.every((part) => whole.parts.some((each) => isSamePart(each, part)));
 
+export const distinctParts = (some: readonly Named[]): readonly Part[] =>
+  some.flatMap(({ parts }) => parts).filter((part, at, all) => all.findIndex((it) => isSamePart(it, part)) === at);
+
 /** The same cause, naming each of `some` once. */
 export function withParts<T extends object>(cause: T, some: readonly Named[]): T & Named {
-  const all = some.flatMap(({ parts }) => parts);
-  const parts = all.filter((part, index) => all.findIndex((each) => isSamePart(each, part)) === index);
-  return { ...cause, parts, disturbanceIds: some.flatMap(({ disturbanceIds = [] }) => disturbanceIds) };
+  const disturbanceIds = some.flatMap((each) => each.disturbanceIds ?? []);
+  return { ...cause, parts: distinctParts(some), disturbanceIds };
 }

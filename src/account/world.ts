@@ -97,7 +97,7 @@ function conditionsOf(account: Account, among: Some, model: () => Model): Partia
         .filter(({ fault }) => fault !== undefined && kindOf(fault.fault).effect === 'names')
         .filter((each) => [nameNode, ...journalNodes].some((from) => affectsPath(each, from, journalNodes)))
         .flatMap((each) => by('unknown', [each])),
-    outOfSafeMode(nameNode) {
+    outOfSafeMode: (nameNode) => {
       const { isInSafeMode, isKeptSafe } = factsOf(account, nameNode.id);
       const isMissing = (each: Disturbance): boolean => affectsPath(each, nameNode, membersOf(account, 'datanode'));
       return isInSafeMode ? by('failed', [nameNode, ...(isKeptSafe ? [] : among.filter(isMissing))]) : [];

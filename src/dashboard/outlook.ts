@@ -1,6 +1,6 @@
 /** What may be said about a failover that has not finished. The panel and the playground's picture both use it. */
 import { stepCulprits } from '../account/awaited.js';
-import { causeText, names, withParts } from '../account/parts.js';
+import { causeText, distinctParts, names } from '../account/parts.js';
 import type { Progress } from '../account/progress.js';
 import type { Account } from '../account/state.js';
 import { isPast } from '../account/takeover.js';
@@ -31,7 +31,7 @@ const PROMOTION: readonly FindingId[] = ['journal-quorum', 'journal-unresolved',
 /** The faults in force, other than its cause, that the current step of a failover is waiting for. At most one text. */
 export function obstructionsOf(account: Account, progress: Progress): readonly string[] {
   const faults = stepCulprits(account, progress).filter((it) => !it.isEffect && !names(progress.takeover.cause, it));
-  return faults.length === 0 ? [] : [causeText(withParts({}, faults))];
+  return faults.length === 0 ? [] : [causeText({ parts: distinctParts(faults) })];
 }
 
 export function outlookOf(scene: Scene, name: string, progress: Progress): Outlook {

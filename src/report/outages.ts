@@ -1,7 +1,7 @@
 /** The list of outages as data, text and HTML. The dashboard uses the same words. Pure. */
 import type { Holdup, Phase } from '../account/failover.js';
 import { causesOf, holdupsOf, lengthOf, prolongedBy, startOf, type Outage, type Share } from '../account/outage.js';
-import { causeText, names, withParts, type Named } from '../account/parts.js';
+import { causeText, distinctParts, names, type Named } from '../account/parts.js';
 import { timesOf } from '../account/takeover.js';
 import { durationText } from '../base/duration.js';
 import { damageText, type FileDamage } from '../base/file-damage.js';
@@ -57,7 +57,7 @@ export function holdupSentences(outage: Outage, omitted: Named = { parts: [] }):
   const shares = holdupsOf(outage).filter((each) => !names(omitted, each));
   const groups = Map.groupBy(shares, ({ phase, ms }) => `${phase} ${Math.round(ms / 1000)}`);
   return [...groups.values()].flatMap(([first, ...rest]) =>
-    first === undefined ? [] : `${causeText(withParts({}, [first, ...rest]))} ${costText(first)}`,
+    first === undefined ? [] : `${causeText({ parts: distinctParts([first, ...rest]) })} ${costText(first)}`,
   );
 }
 
@@ -69,8 +69,9 @@ function costText({ ms, phase, effect }: Share): string {
 /** A failover has a cause of its own if something else had stopped the writes already, or if it was healed by then. */
 export function failoverNotes(outage: Outage): readonly string[] {
   const cause = outage.takeovers[0]?.cause;
-  if (cause === undefined || cause.isSymptom) return [];
-  return names(withParts({}, [outage.cause, ...holdupsOf(outage)]), cause) ? [] : [`failover: ${causeText(cause)}`];
+  if (cause === undefined || cause.isSymptom || names(outage.cause, cause)) return [];
+  const named = { parts: distinctParts([outage.cause, ...holdupsOf(outage)]) };
+  return names(named, cause) ? [] : [`failover: ${causeText(cause)}`];
 }
 
 /** The faults that the headline of a failover or an outage does not name. Nothing if it had only one. */
