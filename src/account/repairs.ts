@@ -1,5 +1,5 @@
 /** Separates the time that a failover waited for an operator from the time that its phases took. */
-import { hasQuorum, progressOf } from './progress.js';
+import { hasQuorum, progressOf, stageOf } from './progress.js';
 import { affectsRole, inForce } from './reach.js';
 import { memberOf, type Account, type Disturbance } from './state.js';
 import type { Period } from './takeover.js';
@@ -8,9 +8,11 @@ const KEPT_WAITS = 32;
 
 /** Whether the current phase cannot end by itself. The loss of the old lock needs no successor, only ZooKeeper. */
 function isHeldUp(account: Account): boolean {
-  const progress = progressOf(account);
-  if (progress === undefined || progress.phase === 'detect') return false;
-  if (progress.phase === 'expire') return progress.mayResume || !hasQuorum(account);
+  const phase = stageOf(account)?.phase ?? 'detect';
+  if (phase === 'detect') return false;
+  if (phase === 'expire' && !hasQuorum(account)) return true;
+  const progress = phase === 'expire' && account.leaderlessMs === undefined ? undefined : progressOf(account);
+  if (progress === undefined || phase === 'expire') return progress?.mayResume === true;
   return !progress.isUnderWay || progress.chance === 'no' || progress.takeover.setback !== undefined;
 }
 
@@ -38,8 +40,8 @@ export function withRepairWait(before: Account, after: Account, atMs: number): A
     return { ...after, repairWaits: extended(after.repairWaits, running.ledger.beganMs, atMs) };
   const repaired = repairedBy(before, after);
   if (repaired.length === 0) return after;
-  const progress = progressOf(before);
-  if (progress === undefined) {
+  const stage = stageOf(before);
+  if (stage === undefined) {
     // The new active cannot acknowledge its first write until its own fault has ended.
     const active = memberOf(before, last?.to);
     const obstacle = active && repaired.find((each) => affectsRole(each, active));
@@ -49,7 +51,7 @@ export function withRepairWait(before: Account, after: Account, atMs: number): A
   }
   if (!isHeldUp(before)) return after;
   const obstacle = inForce(before).find((_, at, all) => isHeldUp({ ...before, disturbances: all.slice(0, at + 1) }));
-  const fromMs = Math.max(progress.phaseBeganMs, obstacle?.atMs ?? -Infinity);
+  const fromMs = Math.max(stage.phaseBeganMs, obstacle?.atMs ?? -Infinity);
   return { ...after, repairWaits: extended(after.repairWaits, fromMs, atMs) };
 }
 
