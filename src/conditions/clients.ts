@@ -47,6 +47,12 @@ export const CLIENTS = {
       },
     },
   },
+  'observer-blocks-reads': {
+    name: 'Observer that cannot catch up',
+    consequence: 'A read that is sent to {namenode} waits for edits that it cannot get, or returns stale data.',
+    remedies: ["Restore the observer's connections to the JournalNodes. Until then, clients can read from the active."],
+    keys: ['dfs.ha.tail-edits.in-progress', PROXY_PROVIDER],
+  },
   'observer-reads-unprepared': {
     name: 'Observer reads without their settings',
     consequence: 'Reads from an observer are stale or slow.',

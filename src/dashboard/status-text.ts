@@ -4,7 +4,8 @@ import { faultLine } from '../base/fault-text.js';
 import type { LabStatus } from '../cluster/status.js';
 import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state.js';
 import { groupFindings } from '../readiness/groups.js';
-import { causeBehind } from '../readiness/hosts.js';
+import { causeBehind } from '../readiness/causes.js';
+import { statementsText } from '../readiness/problem.js';
 import type { FindingId, Readiness } from '../readiness/readiness.js';
 import { typedLines } from '../readiness/setup.js';
 import { readinessLine } from '../readiness/text.js';
@@ -86,10 +87,10 @@ export function statusText(
 function faultLines(found: LabStatus, nowMs: number): readonly string[] {
   const { faults } = found;
   const named = faults.map((fault) => ({ fault, ...causeBehind({ roles: rolesOf(found), faults }, fault) }));
-  const lines = named.map(({ fault, type, target, summary }) => {
+  const lines = named.map(({ fault, type, target, phrase, role }) => {
     if (type !== 'host' || fault.untilMs !== undefined) return faultLine(fault, nowMs);
     const ids = named.flatMap((each) => (each.target === target ? each.fault.id : []));
-    return `${ids.join(', ')}  ${summary} (until it is healed)`;
+    return `${ids.join(', ')}  ${statementsText([{ phrase, role }])} (until it is healed)`;
   });
   return lines.length === 0 ? [] : ['Faults in force (halab heal ends them):', ...new Set(lines)];
 }

@@ -1,67 +1,64 @@
 /** The state of the active role: whether exactly one NameNode has it, serves clients, and would give it up promptly. */
 import { durationText } from '../base/duration.js';
 import { shellWord } from '../base/shell-word.js';
+import { conditionOf } from '../conditions/catalogue.js';
 import type { RoleState } from '../observe/cluster-state.js';
-import type { Repair } from './causes.js';
+import { isDown } from '../observe/lab-facts.js';
+import { all, condition } from '../takeover/tree.js';
 import type { Cluster } from './cluster.js';
-import { CONDITIONS, observedCondition } from './conditions.js';
-import { activeDataNodeConcerns, missingBlockConcerns } from './data-nodes.js';
-import { CLIENTS, dueToDisk, holdProblem, linkProblem, restartStep } from './infrastructure.js';
+import { CONDITIONS } from './conditions.js';
+import { CLIENTS, dueToDisk, holdProblems, linkProblems, restartStep } from './infrastructure.js';
+import { commitConcerns } from './journal.js';
+import { sessionConcerns, toAvoidFencing } from './meanings.js';
 import {
-  act,
-  advise,
   concernOf,
-  idsOf,
+  hasFailed,
+  having,
   isUsable,
   problemOf,
-  problemsText,
-  riskOf,
+  problemsBehind,
+  statementsText,
   unverified,
-  worstOf,
-  type Concern,
-  type Problem,
 } from './problem.js';
-import type { Promotion } from './promotion.js';
+import type { Concern, Meaning, Problems } from './problem.js';
 import { majorityOf } from './quorum.js';
-import type { Remedy } from './readiness.js';
-import { safeModeProblem } from './safe-mode.js';
-import { absenceOf, controllerProblem, isUnreported } from './standby.js';
-import { rpcProblem, waitForElection } from './watched.js';
-import type { Ensemble } from './zookeeper.js';
+import { act, advise, idsOf, inspecting, repairOf, withPurpose, type Repair } from './repair.js';
+import { safeModeProblems } from './safe-mode.js';
+import { isUnreported } from './standby.js';
+import { rpcProblems, waitForElection } from './watched.js';
 
-export function activeConcerns(
-  cluster: Cluster,
-  active: RoleState,
-  ensemble: Ensemble | undefined,
-): readonly Concern[] {
-  const refusal = worstOf(
-    holdProblem(cluster, active, 'unresponsive'),
-    safeModeProblem(cluster, active),
-    rpcProblem(active),
-    supersededProblem(cluster, active),
-  );
+export function activeConcerns(cluster: Cluster): readonly Concern[] {
+  const { active, actives, map } = cluster;
+  if (active === undefined) return actives.length === 0 ? noActive(cluster) : twoActives(cluster);
+  const refusals = [
+    ...holdProblems(cluster, active, 'unresponsive'),
+    ...safeModeProblems(cluster, active),
+    ...rpcProblems(active),
+    ...supersededProblems(cluster, active),
+  ];
   return [
-    ...concernOf('active-rejects-writes', [refusal], {
+    ...concernOf('active-rejects-writes', refusals, {
       names: { namenode: active.id },
-      ...(refusal?.level === 'failed' && { level: 'degraded', blocksWrites: true }),
+      ...(refusals.some(hasFailed) && { limit: 'degraded', blocksWrites: true }),
     }),
-    ...activeDataNodeConcerns(cluster, active),
-    ...missingBlockConcerns(cluster, active),
-    ...(ensemble === undefined ? [] : lockConcerns(cluster, active, ensemble)),
+    ...(map.automaticFailover ? lockConcerns(cluster, active) : []),
     ...checkpointConcerns(cluster, active),
+    ...commitConcerns(cluster, active),
   ];
 }
 
 /** After a forced transition and its undoing, the NameNode that holds the lock has an outdated epoch. */
-function supersededProblem(cluster: Cluster, active: RoleState): Problem | undefined {
+function supersededProblems(cluster: Cluster, active: RoleState): Problems {
   const { id, grantedEpoch } = active;
-  if (grantedEpoch === undefined || cluster.service.lockHolder?.id !== id) return undefined;
+  if (grantedEpoch === undefined || cluster.service.lockHolder?.id !== id) return [];
   const nodes = cluster.ofKind('journalnode');
   const newer = nodes.filter(({ promisedEpoch = '0' }) => BigInt(promisedEpoch) > BigInt(grantedEpoch));
-  if (newer.length < majorityOf(nodes)) return undefined;
-  const evidence = `${id} has epoch ${grantedEpoch}, and ${idsOf(newer)} have promised a newer one.`;
-  const remedy = { ...restartStep(cluster, [active], `Restart ${id}.`), condition: 'epoch-fenced' as const };
-  return problemOf(active, 'failed', '{} {has|have} an outdated epoch', `${evidence} Its reads can be stale.`, remedy);
+  if (newer.length < majorityOf(nodes)) return [];
+  const evidence = `${id} has epoch ${grantedEpoch}, and ${idsOf(newer)} have promised a newer one. Its reads can be stale.`;
+  const repair = restartStep(cluster, [active], `Restart ${id}.`);
+  return having(problemOf(active, 'failed', '{} {has|have} an outdated epoch', evidence, repair), {
+    condition: 'epoch-fenced',
+  });
 }
 
 /** With JournalNodes, only the NameNode that opened the newest segment can still commit an edit. */
@@ -73,93 +70,92 @@ function staleActivesRepair(cluster: Cluster): Repair | undefined {
   return restartStep(cluster, stale, `Restart ${idsOf(stale)}, which the JournalNodes no longer accept as the writer.`);
 }
 
-export function twoActives(cluster: Cluster): readonly Concern[] {
-  const { actives } = cluster;
-  const remedy = staleActivesRepair(cluster) ?? advise('two-actives');
-  return concernOf(
-    'two-actives',
-    actives.map((each) =>
-      problemOf(each, 'failed', '{} {is|are} active at the same time', `${each.id} reports the state active.`, remedy),
-    ),
+function twoActives(cluster: Cluster): readonly Concern[] {
+  const repair = staleActivesRepair(cluster) ?? advise('two-actives');
+  const problems = cluster.actives.flatMap((each) =>
+    problemOf(each, 'failed', '{} {is|are} active at the same time', `${each.id} reports the state active.`, repair),
+  );
+  return concernOf('two-actives', problems);
+}
+
+/** The last step of every plan where failover is manual. */
+function promotionProblems(cluster: Cluster): Problems {
+  const { needs, world } = cluster;
+  const [successor] = world.successors.filter((it) => ![needs.election(it), needs.promotion(it)].some(hasFailed));
+  // haadmin refuses if it cannot ask another NameNode. Here each of those is known to have exited.
+  const force = cluster.ofKind('namenode').every(({ answers }) => answers) ? '' : ' --forceactive';
+  const command =
+    successor && cluster.haadmin(`-transitionToActive${force} ${shellWord(cluster.configuredId(successor))}`);
+  const repair =
+    cluster.isWatched || !successor ? advise('no-active/manual') : act(`Promote ${successor.id}.`, command);
+  return problemOf({ id: '' }, 'failed', 'failover is manual', '', { ...repair, kind: 'promote' });
+}
+
+/** Its causes are those that keep every NameNode from becoming active. What they need only afterwards is none. */
+function noActive(cluster: Cluster): readonly Concern[] {
+  const { needs, world, service } = cluster;
+  const nameNodes = cluster.ofKind('namenode');
+  const absenceOf = (each: RoleState | undefined): Problems => (each ? problemsBehind(needs.standby(each)) : []);
+  const absences = nameNodes.flatMap((each) => absenceOf(each).slice(0, 1));
+  const unknown = absences.filter(({ level }) => level === 'unknown');
+  if (unknown.length > 0) return concernOf('no-active', unknown);
+  // A process that is paused or cut off may still consider itself active.
+  const silent = nameNodes.filter((each) => !each.answers && !isDown(each));
+  const summary = silent.length === 0 ? 'no NameNode is active' : 'no active NameNode answers';
+  const states = [statementsText(absences), cluster.standbys.length > 0 && `standby: ${idsOf(cluster.standbys)}`];
+  const meaning: Meaning = {
+    title: summary,
+    summary,
+    roles: nameNodes.map(({ id }) => id),
+    evidence: `${states.filter(Boolean).join('; ')}.`,
+    condition: 'no-active',
+    blocksWrites: true,
+    isOverview: true,
+  };
+  const takeover = needs.takeover('active');
+  if (!world.isAutomatic && nameNodes.length > 1) {
+    const need = all('promoted', [], takeover, condition('requested', [], promotionProblems(cluster)));
+    return [{ id: 'no-active', need, ...meaning, ...(!hasFailed(takeover) && { condition: 'no-active/manual' }) }];
+  }
+  const isUnfenced = cluster.standbys.some((each) => hasFailed(needs.fencing(each)));
+  const purpose: Meaning['purpose'] = (cause) => (isUnfenced ? toAvoidFencing(cluster, cause) : undefined);
+  if (hasFailed(takeover)) return [{ id: 'no-active', need: takeover, ...meaning, purpose }];
+  const holder = silent.find(({ id }) => id === service.lockHolder?.id);
+  // The ZKFC of a NameNode that runs but cannot be reached may keep the lock indefinitely.
+  const awaited = service.electionUnreadable ? silent[0] : holder?.state === 'running' ? holder : undefined;
+  const wait = waitForElection(cluster, cluster.standbys[0], 'for the failover');
+  const pending = problemOf({ id: '' }, 'failed', 'a promotion is pending', '', wait);
+  const lost = absenceOf(awaited ?? world.former);
+  const doubt = holderDoubt(cluster, holder, awaited);
+  const limit = doubt.length > 0 ? 'degraded' : undefined;
+  const repair = awaited === undefined ? wait : undefined;
+  return [...concernOf('no-active', lost.length > 0 ? lost : pending, { ...meaning, repair, limit }), ...doubt];
+}
+
+/** Nothing is known to prevent a takeover from a NameNode that does not answer, but it may not be needed either. */
+function holderDoubt(
+  cluster: Cluster,
+  holder: RoleState | undefined,
+  awaited: RoleState | undefined,
+): readonly Concern[] {
+  // Whether its ZKFC gives up the lock shows only once ZooKeeper has elected a leader.
+  if (awaited !== undefined && cluster.service.electionUnreadable !== undefined && !hasLeader(cluster))
+    return unverified('lock-mismatch', 'unknown', `${awaited.id} does not answer, and the lock could not be read`);
+  const isPaused = holder?.state === 'paused';
+  if (holder === undefined || (!isPaused && linkProblems(cluster, CLIENTS, holder).every(isUsable))) return [];
+  // What it has written cannot be checked.
+  return unverified(
+    'edits-gap',
+    'unknown',
+    `${holder.id} holds the lock but is ${isPaused ? 'paused' : 'unreachable'}`,
   );
 }
 
-/** Without ZKFCs, the end of a wait makes no NameNode active. */
-function withManualPromotion(remedy: Remedy, successor: RoleState | undefined): Remedy {
-  if (!remedy.transient) return remedy;
-  if (remedy.command !== undefined) return { ...remedy, transient: false };
-  return act(`${remedy.nextStep} Then promote ${successor?.id ?? 'a NameNode'}.`);
-}
-
-export function noActive(
-  cluster: Cluster,
-  ensemble: Ensemble | undefined,
-  { nameNode: successor, blockage: blocker }: Promotion,
-): readonly Concern[] {
-  const nameNodes = cluster.ofKind('namenode');
-  const absences = nameNodes.flatMap((each) => absenceOf(cluster, each) ?? []);
-  const unknown = absences.filter(({ level }) => level === 'unknown');
-  if (unknown.length > 0) return [unverified('no-active', 'unknown', problemsText(unknown))];
-  // A process that is paused or cut off may still consider itself active.
-  const silent = nameNodes.filter(({ answers, state }) => !answers && state !== 'dead' && state !== 'stopped');
-  const standbys = nameNodes.filter(({ id }) => !absences.some(({ role }) => role === id));
-  const states = [problemsText(absences), standbys.length > 0 && `standby: ${idsOf(standbys)}`].filter(Boolean);
-  const { lockHolder, electionUnreadable } = cluster.service;
-  const holder = silent.find(({ id }) => id === lockHolder?.id);
-  // The ZKFC of a NameNode that runs but cannot be reached may keep the lock indefinitely.
-  const awaited =
-    ensemble === undefined || electionUnreadable !== undefined
-      ? silent[0]
-      : holder?.state === 'running'
-        ? holder
-        : undefined;
-  const obstacle = blocker ?? absences.find(({ role }) => role === awaited?.id);
-  const lost = absences.find(({ role }) => role === cluster.service.breadcrumb);
-  const summary = silent.length === 0 ? 'no NameNode is active' : 'no active NameNode answers';
-  const isManual = obstacle === undefined && ensemble === undefined && successor !== undefined;
-  const remedyOf = (): Remedy => {
-    if (obstacle !== undefined)
-      return ensemble === undefined ? withManualPromotion(obstacle.remedy, successor) : obstacle.remedy;
-    if (!isManual) return waitForElection(cluster, successor, 'for the failover');
-    if (cluster.isWatched) return advise('no-active/manual');
-    // haadmin refuses if it cannot ask another NameNode. Here each of those is known to have exited.
-    const force = nameNodes.every(({ answers }) => answers) ? '' : ' --forceactive';
-    return act(
-      `Promote ${successor.id}.`,
-      cluster.haadmin(`-transitionToActive${force} ${shellWord(cluster.configuredId(successor))}`),
-    );
-  };
-  const rootCauses = blocker?.rootCauses ?? (isManual ? [] : (obstacle ?? lost)?.remedy.causes) ?? [];
-  const pending =
-    obstacle === undefined && rootCauses.length === 0 && !cluster.isWatched ? ['a promotion is pending'] : [];
-  const concern: Concern = {
-    id: 'no-active',
-    level: 'failed',
-    roles: nameNodes.map(({ id }) => id),
-    summary,
-    impact: summary,
-    rootCauses,
-    otherCauses: blocker?.otherCauses ?? (isManual ? ['failover is manual'] : pending),
-    evidence: `${states.join('; ')}.`,
-    condition: isManual ? 'no-active/manual' : undefined,
-    remedy: remedyOf(),
-    blocksWrites: true,
-  };
-  if (blocker !== undefined) return [concern];
-  // Whether its ZKFC gives up the lock shows only once ZooKeeper has elected a leader.
-  if (ensemble?.hasLeader === false && electionUnreadable !== undefined && awaited !== undefined)
-    return [
-      { ...concern, level: 'degraded' },
-      unverified('lock-mismatch', 'unknown', `${awaited.id} does not answer, and the lock could not be read`),
-    ];
-  if (holder === undefined) return [concern];
-  const isPaused = holder.state === 'paused';
-  if (!isPaused && isUsable(linkProblem(cluster, CLIENTS, holder))) return [concern];
-  // Nothing is known to prevent a takeover from it, but what it has written cannot be checked.
-  return [
-    { ...concern, level: 'degraded' },
-    unverified('edits-gap', 'unknown', `${holder.id} holds the lock but is ${isPaused ? 'paused' : 'unreachable'}`),
-  ];
+/** The lock can be read only through a leader that has a quorum. */
+function hasLeader({ needs, world: { ensemble } }: Cluster): boolean {
+  const [best] = needs.ensemble().parts;
+  const isLed = ensemble.isFollowed || (best !== undefined && best.roles[0] === ensemble.leader?.id);
+  return isLed && isUsable(needs.ensemble());
 }
 
 /** An active without a breadcrumb: ZooKeeper has lost its data, and refuses the clients that have seen more. */
@@ -167,35 +163,43 @@ function lostElection(cluster: Cluster): Repair | undefined {
   const { lockHolder, breadcrumb } = cluster.service;
   const refused = cluster.ofKind('zkfc').filter(({ inElection, hasSession }) => inElection && hasSession === false);
   if (lockHolder !== undefined || breadcrumb !== undefined || refused.length === 0) return undefined;
-  const command = `stop ${refused.map(({ id }) => id).join(' ')}`;
-  return act(`Stop ${idsOf(refused)}, because ZooKeeper has lost the election's data.`, command);
+  return withPurpose(repairOf('stop', refused), ", because ZooKeeper has lost the election's data");
 }
 
-function lockConcerns(cluster: Cluster, active: RoleState, ensemble: Ensemble): readonly Concern[] {
-  if (!ensemble.hasLeader) return [];
-  const { lockHolder, electionUnreadable, isLockHeld } = cluster.service;
+function lockConcerns(cluster: Cluster, active: RoleState): readonly Concern[] {
+  if (!hasLeader(cluster)) return [];
+  const { lockHolder, electionUnreadable, isLockHeld, breadcrumb } = cluster.service;
   // A ZKFC leaves the election if its NameNode is active without the lock, so a hidden lock is the active's.
   const isHidden = cluster.isWatched && electionUnreadable?.closed === true;
   if (electionUnreadable !== undefined && !isHidden)
-    return [unverified('lock-mismatch', 'unknown', `the lock could not be read (${electionUnreadable.why})`)];
-  const control = controllerProblem(cluster, active, ensemble, true);
+    return unverified('lock-mismatch', 'unknown', `the lock could not be read (${electionUnreadable.why})`);
+  const [release, zkfc] = [cluster.needs.release(active), cluster.zkfcOf(active)];
   if (isHidden ? isLockHeld === false : lockHolder?.id !== active.id) {
     const evidence = lockHolder === undefined ? 'The lock is free.' : `The ZKFC of ${lockHolder.id} holds the lock.`;
-    const remedy =
-      control?.level === 'failed'
-        ? control.remedy
-        : (lostElection(cluster) ?? waitForElection(cluster, active, 'for the election to settle'));
-    const problem = problemOf(active, 'degraded', '{} {is|are} active without the lock', evidence, remedy);
-    const concerns = concernOf('lock-mismatch', [problem], { condition: 'lock-mismatch' });
-    if (lockHolder === undefined || lockHolder.id !== cluster.service.breadcrumb) return concerns;
+    const settling = lostElection(cluster) ?? waitForElection(cluster, active, 'for the election to settle');
+    const problems = problemOf(active, 'degraded', '{} {is|are} active without the lock', evidence, settling);
+    const concerns = concernOf('lock-mismatch', having(problems, { requires: release }), {
+      condition: 'lock-mismatch',
+    });
+    if (lockHolder === undefined || lockHolder.id !== breadcrumb) return concerns;
     // Its outcome also depends on faults that have ended since it began.
-    return [...concerns, unverified('lock-mismatch', 'unknown', `the promotion of ${lockHolder.id} has already begun`)];
+    return [
+      ...concerns,
+      ...unverified('lock-mismatch', 'unknown', `the promotion of ${lockHolder.id} has already begun`),
+    ];
   }
-  if (control?.level === 'unknown' && (cluster.isWatched || isUnreported(cluster.zkfcOf(active))))
-    return concernOf('slow-detection', [control]);
-  const names = { active: active.id, zkfc: cluster.zkfcOf(active)?.id };
-  const detail = control?.remedy.condition && observedCondition(CONDITIONS['slow-detection'], names).consequence;
-  return riskOf('slow-detection', [control], { names, detail });
+  const isUnknown = release.level === 'unknown' && (cluster.isWatched || isUnreported(zkfc));
+  const names = { active: active.id, zkfc: zkfc?.id };
+  const [controller, session] = release.parts;
+  const concerns: readonly Concern[] = [
+    ...(controller?.level ? [{ id: 'slow-detection' as const, need: controller }] : []),
+    ...(session ? sessionConcerns('slow-detection', session, cluster) : []),
+  ];
+  return concerns.map((concern) => {
+    const isSpecific = concern.condition ?? problemsBehind(concern.need).some((each) => each.condition);
+    const detail = isSpecific ? conditionOf(CONDITIONS['slow-detection'], names).consequence : undefined;
+    return { ...concern, names, detail, limit: isUnknown ? 'unknown' : 'degraded' };
+  });
 }
 
 /** Ambari and Cloudera Manager also warn at twice the configured limits. */
@@ -203,12 +207,12 @@ function checkpointConcerns(cluster: Cluster, active: RoleState): readonly Conce
   const { checkpoint } = active;
   const config = active.config?.namenode;
   if (checkpoint === undefined || config === undefined)
-    return [unverified('checkpoint-overdue', 'unknown', `the checkpoints of ${active.id} could not be read`)];
+    return unverified('checkpoint-overdue', 'unknown', `the checkpoints of ${active.id} could not be read`);
   const nameNodes = cluster.ofKind('namenode');
   const broken = nameNodes.flatMap((each) => {
     if (!each.failedDirectories?.length) return [];
     const listed = `NameDirStatuses of ${each.id} lists ${each.failedDirectories.join(', ')}.`;
-    const step = advise('name-directory-failed', `logs ${each.id}`);
+    const step = inspecting(advise('name-directory-failed', `logs ${each.id}`));
     return dueToDisk(cluster, each, problemOf(each, 'degraded', '{} {has|have} a failed name directory', listed, step));
   });
   const ageMs = cluster.nowMs - checkpoint.atMs;
@@ -220,7 +224,7 @@ function checkpointConcerns(cluster: Cluster, active: RoleState): readonly Conce
     (checkpoint.txnsSince > 2 * config.checkpointTxns && runningMs > graceMs);
   const evidence = `The image of ${active.id} is ${durationText(ageMs)} and ${checkpoint.txnsSince} transactions old.`;
   const standby = nameNodes.find((each) => each !== active) ?? active;
-  const remedy = advise('no-checkpoints', `logs ${standby.id}`);
-  const overdue = isOverdue ? problemOf(active, 'degraded', 'a checkpoint is overdue', evidence, remedy) : undefined;
-  return [...concernOf('checkpoint-overdue', [overdue]), ...concernOf('checkpoint-overdue', broken)];
+  const repair = inspecting(advise('no-checkpoints', `logs ${standby.id}`));
+  const overdue = isOverdue ? problemOf(active, 'degraded', 'a checkpoint is overdue', evidence, repair) : [];
+  return [...concernOf('checkpoint-overdue', overdue), ...concernOf('checkpoint-overdue', broken)];
 }

@@ -5,6 +5,10 @@ import type { FaultInForce } from '../base/fault.js';
 import { hostPortText } from '../base/host-port.js';
 import { shellWord } from '../base/shell-word.js';
 import { rolesOf, servicesOf, type ClusterState, type RoleState, type ServiceState } from '../observe/cluster-state.js';
+import { requirementsIn } from '../takeover/requirements.js';
+import type { Requirements } from '../takeover/world.js';
+import type { Problem } from './problem.js';
+import type { ObservedWorld } from './world.js';
 
 export class Cluster {
   readonly map: ClusterMap;
@@ -18,9 +22,21 @@ export class Cluster {
   readonly isByHand: boolean;
   /** The NameNodes that answer and report that they are active. */
   readonly actives: readonly RoleState[];
+  readonly standbys: readonly RoleState[];
+  readonly world: ObservedWorld;
+  readonly needs: Requirements<RoleState, Problem>;
   readonly #isFederated: boolean;
+  readonly #byKind: ReadonlyMap<string, readonly RoleState[]>;
+  readonly #byHost: ReadonlyMap<string | undefined, readonly RoleState[]>;
+  /** The roles that halab's own runtime runs, and the faults that it applies. */
+  readonly #own: { readonly ids: ReadonlySet<string>; readonly faults: readonly FaultInForce[] };
 
-  constructor(whole: ClusterMap, state: ClusterState, nameservice: string) {
+  constructor(
+    whole: ClusterMap,
+    state: ClusterState,
+    nameservice: string,
+    worldOf: (cluster: Cluster) => ObservedWorld,
+  ) {
     this.map = seenBy(whole, nameservice);
     this.service = servicesOf(state).find((each) => each.nameservice === nameservice) ?? state;
     this.everyRole = rolesOf(state);
@@ -33,18 +49,26 @@ export class Cluster {
         const { state = 'running', uptimeMs, corruptedFiles = [] } = role;
         return { ...own, state, uptimeMs, corruptedFiles };
       });
+    this.#byKind = Map.groupBy(this.roles, ({ kind }) => kind);
+    this.#byHost = Map.groupBy(this.roles, ({ host }) => host);
     this.faults = state.faults ?? [];
+    this.#own = {
+      ids: new Set(mappedRoles(this.map).flatMap(({ id, runtime }) => (runtime === undefined ? id : []))),
+      faults: this.faults.filter(({ fault }) => kindOf(fault).support.halab === true),
+    };
     this.nowMs = state.observedAtMs;
     this.isWatched = state.isWatched === true;
     this.isByHand = state.isByHand === true;
     this.actives = this.ofKind('namenode').filter(({ answers, haState }) => answers && haState === 'ACTIVE');
     this.#isFederated = this.ofKind('namenode').some(({ nameservices }) => nameservices !== undefined);
+    this.standbys = this.ofKind('namenode').filter(({ answers, haState }) => answers && haState === 'STANDBY');
+    this.world = worldOf(this);
+    this.needs = requirementsIn(this.world);
   }
 
   /** The faults that the runtime of this role applies to its connections. */
   faultsFor(id: string): readonly FaultInForce[] {
-    const isOwn = mappedRoles(this.map).some((role) => role.id === id && role.runtime === undefined);
-    return isOwn ? this.faults.filter(({ fault }) => kindOf(fault).support.halab === true) : this.faults;
+    return this.#own.ids.has(id) ? this.#own.faults : this.faults;
   }
 
   get active(): RoleState | undefined {
@@ -52,7 +76,11 @@ export class Cluster {
   }
 
   ofKind(kind: RoleState['kind']): readonly RoleState[] {
-    return this.roles.filter((role) => role.kind === kind);
+    return this.#byKind.get(kind) ?? [];
+  }
+
+  rolesOn(host: string | undefined): readonly RoleState[] {
+    return this.#byHost.get(host) ?? [];
   }
 
   role(id: string | undefined): RoleState | undefined {

@@ -1,11 +1,9 @@
 /** The condition of each finding. A rule names another one where its evidence is more specific. */
-import { CATALOGUE, conditionOf, type ConditionRef } from '../conditions/catalogue.js';
+import { CATALOGUE, type ConditionRef } from '../conditions/catalogue.js';
 import type { ConditionTable } from '../conditions/condition.js';
 import type { FindingId } from './readiness.js';
 
-export type ObservableRef = ConditionRef;
-
-export const CONDITIONS: Readonly<Record<FindingId, ObservableRef>> = {
+export const CONDITIONS: Readonly<Record<FindingId, ConditionRef>> = {
   'no-active': 'no-active',
   'two-actives': 'two-actives',
   'active-rejects-writes': 'namenode-unresponsive',
@@ -39,13 +37,12 @@ export const CONDITIONS: Readonly<Record<FindingId, ObservableRef>> = {
   'kdc-unavailable': 'kdc-unavailable',
   'stale-keytab': 'stale-keytab',
   'settings-differ': 'running-settings-differ',
+  'observer-blocks-reads': 'observer-blocks-reads',
 };
 
-export const observedCondition = conditionOf;
-
 /** A state names its conditions as text, and may come from another release. */
-export function knownCondition(ref: string | undefined): ObservableRef | undefined {
+export function knownCondition(ref: string | undefined): ConditionRef | undefined {
   const [id = '', variant] = ref?.split('/') ?? [];
   const entry = Object.hasOwn(CATALOGUE, id) ? (CATALOGUE as ConditionTable)[id] : undefined;
-  return (variant === undefined ? entry : entry?.variants?.[variant]) && (ref as ObservableRef);
+  return (variant === undefined ? entry : entry?.variants?.[variant]) && (ref as ConditionRef);
 }

@@ -2,8 +2,8 @@
 import { printableLine } from '../base/printable.js';
 import type { DifferingSetting, RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
-import { act, concernOf, problemOf, riskOf, type Concern } from './problem.js';
-import type { Remedy } from './readiness.js';
+import { concernOf, problemOf, riskOf, type Concern } from './problem.js';
+import { act, type Repair } from './repair.js';
 
 export const settingConcerns = (cluster: Cluster): readonly Concern[] =>
   (cluster.service.differingSettings ?? []).flatMap((setting) => {
@@ -11,7 +11,7 @@ export const settingConcerns = (cluster: Cluster): readonly Concern[] =>
     const remedy = restartFor(cluster, setting.key);
     return riskOf(
       'settings-differ',
-      setting.outdated.map((id) => problemOf({ id }, 'degraded', phrase, evidenceOf(setting), remedy)),
+      setting.outdated.flatMap((id) => problemOf({ id }, 'degraded', phrase, evidenceOf(setting), remedy)),
     );
   });
 
@@ -21,7 +21,7 @@ export function refusalConcerns(cluster: Cluster, standby: RoleState): readonly 
     .filter(({ mayRefuseClients }) => mayRefuseClients.includes(standby.id))
     .flatMap(({ key }) => {
       const phrase = `{} and the active disagree on ${printableLine(key)}`;
-      return concernOf('settings-differ', [problemOf(standby, 'unknown', phrase, '', restartFor(cluster, key))]);
+      return concernOf('settings-differ', problemOf(standby, 'unknown', phrase, '', restartFor(cluster, key)));
     });
 }
 
@@ -35,7 +35,7 @@ function evidenceOf({ values, inFiles }: DifferingSetting): string {
 }
 
 /** The files on the NameNodes' hosts cannot be read from here, so the step begins with them. */
-export function restartFor({ service, active }: Cluster, key: string): Remedy {
+export function restartFor({ service, active }: Cluster, key: string): Repair {
   const setting = service.differingSettings?.find((each) => each.key === key);
   if (setting === undefined) return act(`Compare ${key} in the files with each NameNode's /conf.`);
   const { outdated, comparedWith } = setting;

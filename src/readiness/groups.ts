@@ -1,6 +1,7 @@
 /** One entry for each root cause, as every text for people presents the findings. */
-import { causeKey, causesText } from './causes.js';
-import { sentences } from './problem.js';
+import { causeKey } from './causes.js';
+import { reasonSentences } from './findings.js';
+import { distinct } from './problem.js';
 import type { ReadinessFinding, RootCause } from './readiness.js';
 
 /** A FindingGroup has the severity and the next step of its most urgent finding, and the texts of all. */
@@ -16,85 +17,40 @@ export interface FindingGroup extends Pick<ReadinessFinding, 'severity' | 'summa
   readonly findings: readonly ReadinessFinding[];
 }
 
-const distinct = (texts: readonly string[]): readonly string[] => [...new Set(texts)];
+const isOfStorage = ({ id }: ReadinessFinding): boolean => id === 'not-formatted' || id === 'storage-mismatch';
 
 /**
  * Joins the findings that have exactly the same root causes, and keeps their order. A finding that needs two causes,
  * such as a lost quorum, therefore joins neither of them.
  */
 export function groupFindings(findings: readonly ReadinessFinding[]): readonly FindingGroup[] {
-  const groups = new Map<string | number, [ReadinessFinding, ...ReadinessFinding[]]>();
-  for (const [index, finding] of findings.entries()) {
-    const isOfPromotion = finding.id === 'no-active' || finding.blocksPromotion;
-    const key = finding.rootCauses.map(causeKey).sort().join('\n') || (isOfPromotion ? finding.nameservice : index);
-    const members = groups.get(key);
-    groups.set(key, members === undefined ? [finding] : [...members, finding]);
-  }
-  return [...groups.values()].map((members) => {
-    const [{ severity, nextStep, command }] = members;
-    return {
-      severity,
-      summary: summaryOf(members[0], members),
-      evidence: sentences(members.map(({ evidence }) => evidence)),
-      why: whyOf(members),
-      conditions: distinct(members.map(({ condition }) => condition.name)),
-      remedies: remediesOf(members[0], members),
-      consequences: distinct(members.map(({ consequence }) => consequence)),
-      nextStep,
-      command,
-      findings: members,
-    };
+  const groups = Map.groupBy(findings, ({ id, blocksPromotion, rootCauses, nameservice }, index) => {
+    const isOfPromotion = id === 'no-active' || blocksPromotion;
+    return rootCauses.map(causeKey).sort().join('\n') || (isOfPromotion ? nameservice : index);
   });
+  return [...groups.values()].flatMap((members) => members.slice(0, 1).map((first) => groupOf(first, members)));
 }
 
-const PLURALS: Readonly<Record<string, string>> = {
-  has: 'have',
-  reports: 'each report',
-  aborted: 'each aborted',
-  exited: 'each exited',
-};
-
-/** The state of the storage comes before the exits that it caused. Roles with the same sentence share it. */
-function whyOf(members: readonly ReadinessFinding[]): string {
-  const ids = members.flatMap(({ roles }) => roles);
+function groupOf(first: ReadinessFinding, members: readonly ReadinessFinding[]): FindingGroup {
+  const { severity, summary, causeSummary = summary, nextStep, command } = first;
+  // The state of the storage comes before the exits that it caused. That no NameNode is active follows from the rest.
   const rootFirst = members.toSorted((a, b) => Number(isOfStorage(b)) - Number(isOfStorage(a)));
-  const subjects = new Map<string, readonly string[]>();
-  for (const sentence of distinct(rootFirst.flatMap(({ why }) => why?.split(/(?<=\.) /) ?? []))) {
-    const id = ids.find((each) => sentence.startsWith(`${each} `)) ?? '';
-    const rest = sentence.slice(id.length);
-    subjects.set(rest, [...(subjects.get(rest) ?? []), id]);
-  }
-  const agreed = (rest: string): string => rest.replace(/\w+/, (verb) => PLURALS[verb] ?? verb);
-  return [...subjects].map(([rest, all]) => all.join(', ') + (all.length > 1 ? agreed(rest) : rest)).join(' ');
-}
-
-export const isOfStorage = ({ id }: Pick<ReadinessFinding, 'id'>): boolean =>
-  id === 'not-formatted' || id === 'storage-mismatch';
-
-function remediesOf(first: ReadinessFinding, members: readonly ReadinessFinding[]): readonly string[] {
-  // That no NameNode is active follows from the other findings.
-  const root = members.find(isOfStorage);
-  const { remedies } = (root ?? members.find(({ id }) => id !== 'no-active') ?? first).condition;
-  return first.transient || first.nextStep === remedies.join(' ') ? [] : remedies;
-}
-
-/** Whether a finding's own words describe its root causes. Those of a fault do so unless a role is down as well. */
-function namesItsCauses({ id, rootCauses, roles, why }: ReadinessFinding): boolean {
-  const isNamed = ({ type, target }: RootCause): boolean =>
-    type === 'fault'
-      ? rootCauses.length <= roles.length && why === undefined
-      : target.split(', ').some((it) => roles.includes(it));
-  return id !== 'no-active' && rootCauses.every(isNamed);
-}
-
-/** The worst effect and its cause: `no standby (m1 is isolated)`. For a mere risk, the cause says enough. */
-function summaryOf(first: ReadinessFinding, members: readonly ReadinessFinding[]): string {
-  const { summary, severity, impact, rootCauses, otherCauses = [] } = first;
-  const cause = [causesText(rootCauses), ...otherCauses].filter(Boolean).join('; ');
-  if (cause === '' || (namesItsCauses(first) && members.every((each) => each.summary === summary))) return summary;
-  const isCause = rootCauses.some((each) => each.summary === summary);
-  const effect = impact ?? (severity === 'not-ready' && !isCause ? summary : cause);
-  return effect === cause ? cause : `${effect} (${cause})`;
+  const { condition } = rootFirst.find(({ id }) => id !== 'no-active') ?? first;
+  return {
+    severity,
+    summary:
+      first.namesCauses && members.every((each) => each === first || each.nameservice !== first.nameservice)
+        ? summary
+        : causeSummary,
+    evidence: distinct(members.map(({ evidence }) => evidence)).join(' '),
+    why: reasonSentences(rootFirst.flatMap(({ reasons = [] }) => reasons)).join(' '),
+    conditions: distinct(members.map(({ condition }) => condition.name)),
+    remedies: first.hasFurtherRemedies ? condition.remedies : [],
+    consequences: distinct(members.map(({ consequence }) => consequence)),
+    nextStep,
+    command,
+    findings: members,
+  };
 }
 
 /** Whether the summary of `first` already gives the causes of `group` as those for which no NameNode is active. */

@@ -2,31 +2,22 @@
 import { diskState, holdsOn, isUnresolved, staleSinceMs } from '../base/fault-policy.js';
 import { describeFault } from '../base/fault-text.js';
 import type { FaultInForce, HeldState } from '../base/fault.js';
-import { latencyLevel, obstaclesOn, placeOf, reachOf } from '../base/reachability.js';
+import { isQuorum } from '../base/quorum.js';
+import { latencyLevel, obstaclesOn, placeOf } from '../base/reachability.js';
 import type { Level, LinkUse, Peer } from '../base/reachability.js';
+import type { ConditionRef } from '../conditions/catalogue.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
 import { votingOf } from '../observe/voting.js';
-import { healingOf, processCause, repair, repairOf, type Repair } from './causes.js';
+import { all, condition, quorum } from '../takeover/tree.js';
+import { causeBehind, firstRepairOf, lostHost, processCause } from './causes.js';
 import type { Cluster } from './cluster.js';
-import type { ObservableRef } from './conditions.js';
-import { causeBehind, lostHost } from './hosts.js';
-import {
-  act,
-  allCausesOf,
-  concernOf,
-  idsOf,
-  problemOf,
-  readLog,
-  sentences,
-  showing,
-  waitFor,
-  worstOf,
-  type Problem,
-} from './problem.js';
-import { quorumProblem } from './quorum.js';
+import { hasFailed, having, problemOf, problemsBehind, statementsText } from './problem.js';
+import type { Cause, Need, Problems } from './problem.js';
+import type { Reason } from './readiness.js';
+import { act, idsOf, readLog, repairOf, waitFor, withPurpose, type Repair } from './repair.js';
 import { lacksEdits, restoreEdits } from './storage-steps.js';
-import { storageProblemOf } from './storage.js';
+import { storageProblems } from './storage.js';
 
 export const CLIENTS: Peer = { id: 'clients' };
 
@@ -40,238 +31,200 @@ function byFaults(
   role: Pick<Peer, 'id'>,
   level: Level,
   phrase: string,
-): Problem | undefined {
+): Problems {
   const faults = cluster.faults.filter((fault) => applies([fault]));
-  if (faults.length === 0) return undefined;
-  const evidence = faults.map((each) => {
-    const { type, summary } = causeBehind(cluster, each);
-    return type === 'host' ? `${summary}.` : `Fault ${each.id} is in force (${describeFault(each.fault)}).`;
-  });
+  if (faults.length === 0) return [];
   const causes = faults.map((each) => causeBehind(cluster, each));
-  const transient = faults.every(({ untilMs }) => untilMs !== undefined);
-  return problemOf(role, level, phrase, sentences(evidence), healingOf(causes, transient));
-}
-
-function restartOf(cluster: Cluster, role: RoleState): Repair {
-  const { id, host, state } = role;
-  const storage = storageProblemOf(cluster, role);
-  // The repair of its host or of its links would start it too, and fail.
-  if (storage === undefined && lacksEdits(role)) return { ...restoreEdits(role), condition: 'edits-gap' };
-  const lost = state === 'dead' || role.powerless ? lostHost(cluster, host) : undefined;
-  if (lost !== undefined) return repair(lost);
-  const down = processCause('down', id);
-  if (reachOf(cluster.faults, CLIENTS, role) === 'no') {
-    const { causes = [] } = linkProblem(cluster, CLIENTS, role)?.remedy ?? {};
-    const step =
-      state === 'dead' && storage === undefined ? act(`End the faults and start ${id}.`, 'heal') : healingOf(causes);
-    return { ...step, isSpecial: true, causes: [...causes, ...(role.exit ? [] : [down])] };
-  }
-  if (storage !== undefined) return { ...storage.remedy, condition: undefined };
-  // Without a breadcrumb, another ZKFC would promote its NameNode without fencing the active.
-  const first = cluster.active && cluster.service.breadcrumb === undefined ? cluster.zkfcOf(cluster.active) : undefined;
-  if (role.kind === 'zkfc' && first !== undefined && first !== role && isDown(first))
-    return { ...restartOf(cluster, first), purpose: ` before ${id}`, isSpecial: true, causes: [down] };
-  const login = loginProblem(cluster, role)?.remedy;
-  if (login === undefined) {
-    const obstacle = startObstacle(cluster, role)?.remedy;
-    if (obstacle === undefined) return repairOf('down', [down]);
-    // The obstacle explains an abort, but not a kill.
-    return { ...obstacle, condition: undefined, causes: [...(obstacle.causes ?? []), ...(role.exit ? [] : [down])] };
-  }
-  const { causes = [], nextStep, command } = login;
-  // One command starts the KDC and then the daemon.
-  if (causes.length > 0 && causes.every(({ type }) => type === 'down')) return repairOf('down', [...causes, down]);
-  return act(`${nextStep} Then start ${id}, which cannot log in until that is done.`, command);
-}
-
-/** What would make a role exit at its start, or abort again: its disk, DNS, or the servers it needs. */
-export function startObstacle(
-  cluster: Cluster,
-  role: RoleState,
-): Pick<Problem, 'evidence' | 'remedy' | 'furtherCauses'> | undefined {
-  const journalNodes = role.kind === 'namenode' ? cluster.ofKind('journalnode') : [];
-  const obstacles = [
-    diskProblem(cluster, role, Infinity),
-    ...journalNodes.map((it) => nameProblem(cluster, role, it)),
-    ...journalNodes
-      .filter(({ id }) => role.stored?.soleHolders?.includes(id))
-      .flatMap((it) => [processProblem(cluster, it), linkProblem(cluster, role, it, { isNew: true })]),
-  ];
-  // Each of them stops this role, whichever role has the problem.
-  const own = worstOf(...obstacles.map((each) => each && { ...each, role: role.id }));
-  // A DataNode that is running may not need to sync, but one that starts does.
-  if (own?.level === 'failed' || (role.kind === 'datanode' && own?.level === 'unknown')) return own;
-  // A ZKFC cannot start without ZooKeeper. Servers that are down have a finding of their own, which comes first.
-  const isCutOff = (): boolean =>
-    cluster.ofKind('zookeeper').some((it) => !isDown(it) && linkProblem(cluster, role, it));
-  if (role.exit === undefined && !(role.kind === 'zkfc' && isCutOff())) return undefined;
-  const kind = role.kind === 'namenode' ? 'journalnode' : role.kind === 'zkfc' ? 'zookeeper' : undefined;
-  const voting = votingOf(kind === undefined ? [] : cluster.ofKind(kind));
-  const problems = voting.voters.map((member) =>
-    worstOf(
-      storageProblemOf(cluster, member),
-      processProblem(cluster, member),
-      diskProblem(cluster, member, Infinity),
-      linkProblem(cluster, role, member, { isNew: true }),
-    ),
+  const evidence = faults.map(({ id, fault }, index) =>
+    causes[index]?.type === 'host'
+      ? `${statementsText([causes[index]])}.`
+      : `Fault ${id} is in force (${describeFault(fault)}).`,
   );
-  const deciding = quorumProblem(voting, problems);
-  return deciding?.level === 'failed' ? concernOf('journal-quorum', problems, { deciding })[0] : undefined;
+  return problemOf(role, level, phrase, evidence, causes);
+}
+
+/** What a role needs in order not to exit at its start, or abort again. */
+function startNeedOf(cluster: Cluster, role: RoleState): Need {
+  const { kind, exit, stored } = role;
+  const reach = (peer: RoleState): Need =>
+    all('peer', [peer], cluster.needs.running(peer), condition('link', [], newLink(cluster, role, peer)));
+  const journalNodes = kind === 'namenode' ? cluster.ofKind('journalnode') : [];
+  const disk = diskProblems(cluster, role, Infinity);
+  const own = [
+    ...storageProblems(cluster, role),
+    ...linkProblems(cluster, CLIENTS, role),
+    // A DataNode that is running may not need to sync, but one that starts does.
+    ...disk.map((each) => (each.level === 'unknown' ? { ...each, level: 'failed' as const } : each)),
+    ...journalNodes.flatMap((node) => nameProblems(cluster, role, node)),
+    ...(cluster.ofKind('kdc').length > 0 ? keytabProblems(cluster, role, 'failed') : []),
+  ];
+  const peers = [
+    ...journalNodes.filter(({ id }) => stored?.soleHolders?.includes(id)),
+    ...(kind === 'kdc' ? [] : cluster.ofKind('kdc')),
+  ];
+  // A NameNode starts without the JournalNodes, but one that has aborted for want of them would do so again.
+  const voting = votingOf(kind === 'zkfc' ? cluster.ofKind('zookeeper') : exit ? journalNodes : []);
+  const serves = (member: RoleState): Need => {
+    const storage = [...storageProblems(cluster, member), ...diskProblems(cluster, member, Infinity)];
+    return all('member', [member], condition('storage', [], storage), reach(member));
+  };
+  const majority = quorum('quorum', [], voting.voters, serves, (counts) => isQuorum(voting, counts));
+  return all('start', [role], condition('own', [], own), ...peers.map(reach), majority);
 }
 
 /** The restart that `sentence` advises. What would keep one of the roles from starting again is repaired first. */
 export function restartStep(cluster: Cluster, roles: readonly RoleState[], sentence: string): Repair {
-  const [obstacle] = roles.flatMap((role) => startObstacle(cluster, role)?.remedy ?? []);
-  if (obstacle === undefined) return act(sentence, `restart ${roles.map(({ id }) => id).join(' ')}`);
-  return act(obstacle.nextStep.replace(/\.$/, `, so that ${idsOf(roles)} can be restarted.`), obstacle.command);
+  const first = firstRepairOf(all('restart', [], ...roles.map((role) => startNeedOf(cluster, role))));
+  if (first === undefined) return { ...repairOf('restart', roles), text: () => sentence };
+  return { ...withPurpose(first, `, so that ${idsOf(roles)} can be restarted`), transient: false };
 }
 
-/** `nn1 aborted: the parent znode does not exist.` */
-function exitText({ id, exit }: RoleState): string | undefined {
-  return exit && `${id} ${exit.code === 0 ? 'exited' : 'aborted'}: ${exit.summary}`.replace(/(?<!\.)$/, '.');
+function reasonOf({ id: role, exit, stored }: RoleState): Reason | undefined {
+  const { missingTxid } = stored ?? {};
+  if (missingTxid) return { role, verb: 'needs', text: `transaction ${missingTxid}, which no JournalNode has` };
+  return exit && { role, verb: exit.code === 0 ? 'exited' : 'aborted', text: exit.summary };
 }
 
-const gapText = ({ id, stored }: RoleState): string | undefined =>
-  stored?.missingTxid && `No JournalNode has transaction ${stored.missingTxid}, which ${id} needs at its start.`;
-
-/** Why a daemon of a Kerberized lab would exit again if it were started now. */
-function loginProblem(cluster: Cluster, role: RoleState): Problem | undefined {
-  const [kdc] = cluster.ofKind('kdc');
-  if (kdc === undefined || role.kind === 'kdc') return undefined;
-  const obstacle = processProblem(cluster, kdc) ?? linkProblem(cluster, role, kdc, { isNew: true });
-  return obstacle?.level === 'failed' ? obstacle : keytabProblem(cluster, role);
+/** Without a breadcrumb, another ZKFC would promote its NameNode without fencing the active. */
+function startOf(cluster: Cluster, role: RoleState): Cause {
+  const down = processCause('down', role.id);
+  const first = cluster.active && cluster.service.breadcrumb === undefined ? cluster.zkfcOf(cluster.active) : undefined;
+  if (role.kind !== 'zkfc' || first === undefined || first === role || !isDown(first)) return down;
+  return { ...down, repair: withPurpose(repairOf('start', [first]), ` before ${role.id}`) };
 }
 
-export function processProblem(cluster: Cluster, role: RoleState): Problem | undefined {
-  const { id, state, detail } = role;
-  if (state === 'paused')
-    return worstOf(
-      problemOf(
-        role,
-        'failed',
-        '{} {is|are} paused',
-        `${id} is stopped by SIGSTOP.`,
-        repair(processCause('paused', id)),
-      ),
-      holdProblem(cluster, role, 'startup'),
-    );
-  if (isDown(role)) {
-    const evidence = cluster.isWatched ? `Connections to ${id} fail (${detail}).` : `${id} is not running.`;
-    const why = gapText(role) ?? exitText(role);
-    const obstacle = startObstacle(cluster, role);
-    const all = [why ?? evidence, obstacle?.evidence ?? []].flat().join(' ');
-    const remedy = restartOf(cluster, role);
-    const phrase = remedy.condition === 'edits-gap' ? 'edits that {} {needs|need} are missing' : '{} {is|are} down';
-    const down = problemOf(role, 'failed', phrase, all, remedy);
-    const furtherCauses = [obstacle, storageProblemOf(cluster, role)].flatMap((it) => (it ? allCausesOf([it]) : []));
-    return worstOf({ ...down, why, furtherCauses }, holdProblem(cluster, role, 'startup'));
+function downProblems(cluster: Cluster, role: RoleState): Problems {
+  const { id, host, state, detail, exit } = role;
+  const [why, hasDefect] = [reasonOf(role), storageProblems(cluster, role).length > 0];
+  const evidence = why ? '' : cluster.isWatched ? `Connections to ${id} fail (${detail}).` : `${id} is not running.`;
+  if (!hasDefect && lacksEdits(role)) {
+    const gap = problemOf(role, 'failed', 'edits that {} {needs|need} are missing', evidence, restoreEdits(role));
+    return having(gap, { why, condition: 'edits-gap' });
   }
-  if (role.answers) return undefined;
-  if (role.unavailable !== undefined && role.unavailable !== 'slow')
-    return problemOf(
-      role,
-      'unknown',
-      `{} could not be read (${detail})`,
-      `${id}: ${detail}.`,
-      act(`Check that this machine is allowed to read the state of ${id}.`),
-    );
-  const held = holdProblem(cluster, role, 'startup') ?? keytabProblem(cluster, role);
-  if (held !== undefined) return held;
-  const link = linkProblem(cluster, CLIENTS, role, { isNew: true });
-  // Roles on its own host may still reach it.
-  if (link?.level === 'failed') return { ...link, level: 'unknown', phrase: '{} {is|are} unreachable' };
-  const evidence = `${id} did not answer${detail === '' ? '' : ` (${detail})`}.`;
-  return (role.uptimeMs ?? Infinity) < STARTING_MS
-    ? problemOf(role, 'failed', '{} {is|are} starting', evidence, waitFor(`for ${id} to start`))
-    : problemOf(role, 'unknown', '{} {is|are} not responding', evidence, link?.remedy ?? readLog(role));
+  const need = startNeedOf(cluster, role);
+  const [requires, obstacles] = hasFailed(need) ? [need, problemsBehind(need)] : [undefined, []];
+  // The obstacle explains an abort, but not a kill. The repair of storage includes a start.
+  const isLasting = obstacles.some(({ causes }) => causes.some(({ repair }) => repair.kind !== 'wait'));
+  const isEffect = hasDefect || (exit !== undefined && isLasting);
+  const lost = state === 'dead' || role.powerless ? lostHost(cluster, host) : undefined;
+  const cause = lost ?? { ...startOf(cluster, role), requires, isEffect };
+  const facts = [evidence, ...obstacles.flatMap((each) => each.evidence)];
+  return having(problemOf(role, 'failed', '{} {is|are} down', facts, [cause]), { why, requires });
 }
 
-export function holdProblem(cluster: Cluster, role: RoleState, state: HeldState): Problem | undefined {
+export function processProblems(cluster: Cluster, role: RoleState): Problems {
+  const { id, state, detail } = role;
+  if (role.answers && state !== 'paused' && !isDown(role)) return [];
+  const held = holdProblems(cluster, role, 'startup');
+  if (isDown(role)) return [...downProblems(cluster, role), ...held];
+  if (state === 'paused') {
+    const paused = processCause('paused', id);
+    return [...problemOf(role, 'failed', paused.phrase, `${id} is stopped by SIGSTOP.`, [paused]), ...held];
+  }
+  if (role.unavailable !== undefined && role.unavailable !== 'slow') {
+    const repair = act(`Check that this machine is allowed to read the state of ${id}.`);
+    return problemOf(role, 'unknown', `{} could not be read (${detail})`, `${id}: ${detail}.`, repair);
+  }
+  const known = [...held, ...keytabProblems(cluster, role)];
+  if (known.length > 0) return known;
+  const links = newLink(cluster, CLIENTS, role);
+  // Roles on its own host may still reach it.
+  if (links.some(hasFailed)) return having(links.filter(hasFailed), { level: 'unknown', phrase: UNREACHABLE });
+  const evidence = `${id} did not answer${detail === '' ? '' : ` (${detail})`}.`;
+  if ((role.uptimeMs ?? Infinity) < STARTING_MS)
+    return problemOf(role, 'failed', '{} {is|are} starting', evidence, waitFor(`for ${id} to start`));
+  const cause = links.length > 0 ? links.flatMap(({ causes }) => causes) : readLog(role);
+  return problemOf(role, 'unknown', '{} {is|are} not responding', evidence, cause);
+}
+
+export const UNREACHABLE = '{} {is|are} unreachable';
+
+export function holdProblems(cluster: Cluster, role: RoleState, state: HeldState): Problems {
   const applies = (one: readonly FaultInForce[]): boolean =>
     role.kind === 'namenode' && holdsOn(one, placeOf(role)).some((hold) => hold.state === state);
   return byFaults(cluster, applies, role, 'failed', `{} {is|are} held in the state ${state}`);
 }
 
 /** Other daemons may still have tickets that it accepts, but a client with a new one cannot use a NameNode. */
-export function keytabProblem(cluster: Cluster, role: RoleState): Problem | undefined {
-  if (role.kind === 'kdc' || role.kind === 'zookeeper') return undefined;
+export function keytabProblems(
+  cluster: Cluster,
+  role: RoleState,
+  level: Level = role.kind === 'namenode' ? 'failed' : 'unknown',
+): Problems {
+  if (role.kind === 'kdc' || role.kind === 'zookeeper') return [];
   const applies = (one: readonly FaultInForce[]): boolean => staleSinceMs(one, placeOf(role)) < Infinity;
-  return byFaults(
-    cluster,
-    applies,
-    role,
-    role.kind === 'namenode' ? 'failed' : 'unknown',
-    '{} {has|have} a stale keytab',
-  );
+  return byFaults(cluster, applies, role, level, '{} {has|have} a stale keytab');
 }
 
-/** By default, the caller needs the first port of `to`. */
-export function linkProblem(
+type Called = Peer & { readonly port: number };
+
+/** By default, the caller needs the first port of `to`, and the problems are those of `to`. */
+export function linkProblems(
   cluster: Cluster,
   from: Peer,
-  to: Peer & { readonly port: number },
-  use: LinkUse = {},
-): Problem | undefined {
-  if (cluster.faults.length === 0) return undefined;
-  const defaults = { nowMs: cluster.nowMs, ports: [to.port], neighbours: rolesBeside(cluster, to) };
+  to: Called,
+  use: LinkUse & { readonly isOfCaller?: boolean } = {},
+): Problems {
+  if (cluster.faults.length === 0) return [];
+  const defaults = { nowMs: cluster.nowMs, ports: [to.port], neighbours: cluster.rolesOn(to.host) };
   const obstacles = obstaclesOn(cluster.faultsFor(from.id), from, to, { ...defaults, ...use });
-  const phrases = new Set(obstacles.toSorted((a, b) => a.rank - b.rank).map(({ phrase }) => phrase));
-  const problems = [...phrases].flatMap((phrase) => {
-    const alike = obstacles.filter((each) => each.phrase === phrase);
-    return alike.map(({ level }) => {
-      const causes = alike.filter((each) => each.level === level).map(({ cause }) => cause);
-      return byFaults(cluster, ([fault]) => causes.includes(fault), to, level, `${from.id} ${phrase}`);
-    });
+  const alike = Map.groupBy(
+    obstacles.toSorted((a, b) => a.rank - b.rank),
+    ({ phrase, level }) => `${level} ${phrase}`,
+  );
+  return [...alike.values()].flatMap((same) => {
+    const [{ level, phrase } = { level: 'failed' as const, phrase: '' }] = same;
+    const applies = ([fault]: readonly [FaultInForce]): boolean => same.some(({ cause }) => cause === fault);
+    return use.isOfCaller
+      ? byFaults(cluster, applies, from, level, `{} ${statementsText([{ phrase, role: to.id }])}`)
+      : byFaults(cluster, applies, to, level, `${from.id} ${phrase}`);
   });
-  return worstOf(...problems);
 }
 
+/** The problems of a connection that is opened now. */
+export const newLink = (cluster: Cluster, from: Peer, to: Called): Problems =>
+  linkProblems(cluster, from, to, { isNew: true });
+
 /** Whether a lookup of the host of `to` fails now. */
-export function nameProblem(cluster: Cluster, from: Peer, to: Peer): Problem | undefined {
-  const places = rolesBeside(cluster, to).map(placeOf);
-  const applies = (one: readonly FaultInForce[]): boolean => isUnresolved(one, placeOf(from), places);
+export function nameProblems(cluster: Cluster, from: Peer, to: Peer): Problems {
+  const applies = (one: readonly FaultInForce[]): boolean =>
+    isUnresolved(one, placeOf(from), cluster.rolesOn(to.host).map(placeOf));
   return byFaults(cluster, applies, to, 'failed', `${from.id} cannot resolve the host of {}`);
 }
 
-const rolesBeside = ({ roles }: Cluster, { host }: Peer): readonly Peer[] => roles.filter((role) => role.host === host);
-
-function diskCondition({ kind }: RoleState, isFull: boolean): ObservableRef | undefined {
+function diskCondition({ kind }: RoleState, isFull: boolean): ConditionRef | undefined {
   if (kind === 'journalnode') return isFull ? 'journal-storage/no-space' : 'journal-storage';
   if (kind === 'namenode') return isFull ? 'disk-full' : 'name-directory-failed';
   return undefined;
 }
 
-export function diskProblem(cluster: Cluster, role: RoleState, timeoutMs: number): Problem | undefined {
+export function diskProblems(cluster: Cluster, role: RoleState, timeoutMs: number): Problems {
   // A ZKFC has no storage.
-  if (role.kind === 'zkfc') return undefined;
-  const stateUnder = (faults: readonly FaultInForce[]): ReturnType<typeof diskState> =>
-    diskState(faults, placeOf(role));
-  const latencyMs = (faults: readonly FaultInForce[]): number =>
-    stateUnder(faults).delayMs + stateUnder(faults).jitterMs;
-  const failure = byFaults(
-    cluster,
-    (one) => stateUnder(one).failure !== undefined || stateUnder(one).failingSync,
-    role,
-    // A DataNode syncs a block only if the client or dfs.datanode.synconclose asks for it.
-    role.kind === 'datanode' && stateUnder(cluster.faults).failure === undefined ? 'unknown' : 'failed',
-    '{} cannot write to disk',
-  );
-  return worstOf(
-    showing(diskCondition(role, stateUnder(cluster.faults).failure === 'full'), failure),
-    byFaults(
-      cluster,
-      (one) => latencyMs(one) > 0,
-      role,
-      latencyLevel(latencyMs(cluster.faults), timeoutMs),
-      '{} {has|have} a slow disk',
-    ),
-  );
+  if (role.kind === 'zkfc' || cluster.faults.length === 0) return [];
+  type Faults = readonly FaultInForce[];
+  const stateUnder = (faults: Faults): ReturnType<typeof diskState> => diskState(faults, placeOf(role));
+  const latencyMs = (faults: Faults): number => stateUnder(faults).delayMs + stateUnder(faults).jitterMs;
+  const fails = (faults: Faults): boolean => stateUnder(faults).failure !== undefined || stateUnder(faults).failingSync;
+  const { failure, failingSync, delayMs, jitterMs } = stateUnder(cluster.faults);
+  if (failure === undefined && !failingSync && delayMs + jitterMs === 0) return [];
+  // A DataNode syncs a block only if the client or dfs.datanode.synconclose asks for it.
+  const level = role.kind === 'datanode' && failure === undefined ? 'unknown' : 'failed';
+  const slowness = latencyLevel(delayMs + jitterMs, timeoutMs);
+  return [
+    ...having(byFaults(cluster, fails, role, level, '{} cannot write to disk'), {
+      condition: diskCondition(role, failure === 'full'),
+    }),
+    ...byFaults(cluster, (one) => latencyMs(one) > 0, role, slowness, '{} {has|have} a slow disk'),
+  ];
 }
 
 /** A state that a failing disk explains is attributed to that fault, which has to end before any other repair. */
-export function dueToDisk(cluster: Cluster, role: RoleState, problem: Problem): Problem {
-  const disk = diskProblem(cluster, role, Infinity);
-  if (disk?.level !== 'failed') return problem;
-  const remedy = { ...disk.remedy, condition: problem.remedy.condition, transient: false };
-  return { ...problem, evidence: `${problem.evidence} ${disk.evidence}`, remedy };
+export function dueToDisk(cluster: Cluster, role: RoleState, problems: Problems): Problems {
+  const [disk] = diskProblems(cluster, role, Infinity).filter(hasFailed);
+  if (disk === undefined) return problems;
+  return problems.map((each) => ({
+    ...each,
+    evidence: [...each.evidence, ...disk.evidence],
+    causes: [...disk.causes, ...each.causes],
+  }));
 }

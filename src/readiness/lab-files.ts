@@ -1,38 +1,31 @@
 /** Findings about the files that a lab runs from: the clients' settings and halab's own installation. */
+import { conditionOf } from '../conditions/catalogue.js';
 import type { ClusterState } from '../observe/cluster-state.js';
-import { knownCondition, observedCondition } from './conditions.js';
-import { act, type Concern } from './problem.js';
+import { knownCondition } from './conditions.js';
+import { concernOf, having, problemOf, type Concern } from './problem.js';
+import { act } from './repair.js';
 
 const FATES = { removed: 'no longer exists', replaced: 'has changed since' } as const;
 
 export function labFileConcerns(state: ClusterState, nameservice: string): readonly Concern[] {
   const { clientProblems = [], lostInstallations = [] } = state;
-  return [
-    ...lostInstallations.map(
-      ({ root, how }): Concern => ({
-        id: 'installation-lost',
-        level: how === 'removed' ? 'failed' : 'degraded',
-        roles: [],
-        summary: `the lab's installation was ${how}`,
-        evidence: `Its processes were started from ${root}, which ${FATES[how]}.`,
-        remedy: act('Stop the lab, and then start it again. The data is kept.', 'down'),
-      }),
-    ),
-    ...clientProblems
-      .filter((each) => each.nameservice === nameservice)
-      .map(({ condition: ref, summary }): Concern => {
-        const condition = knownCondition(ref) ?? 'client-misconfigured';
-        return {
-          id: 'client-config',
-          level: 'degraded',
-          roles: [],
-          summary: `clients with these files cannot connect to ${nameservice}`,
-          evidence: `${summary}.`,
-          why: `${summary}.`,
-          condition,
-          names: { nameservice },
-          remedy: act(observedCondition(condition, { nameservice }).remedies.join(' ')),
-        };
-      }),
-  ];
+  const installations = lostInstallations.flatMap(({ root, how }) => {
+    const evidence = `Its processes were started from ${root}, which ${FATES[how]}.`;
+    const repair = act('Stop the lab, and then start it again. The data is kept.', 'down');
+    const level = how === 'removed' ? 'failed' : 'degraded';
+    return concernOf(
+      'installation-lost',
+      problemOf({ id: '' }, level, `the lab's installation was ${how}`, evidence, repair),
+    );
+  });
+  const clients = clientProblems
+    .filter((each) => each.nameservice === nameservice)
+    .flatMap(({ condition: ref, summary }) => {
+      const remedyOf = knownCondition(ref) ?? 'client-misconfigured';
+      const repair = { ...act(conditionOf(remedyOf, { nameservice }).remedies.join(' ')), remedyOf };
+      const phrase = `clients with these files cannot connect to ${nameservice}`;
+      const problems = having(problemOf({ id: '' }, 'degraded', phrase, '', repair), { why: { text: summary } });
+      return concernOf('client-config', problems, { names: { nameservice } });
+    });
+  return [...installations, ...clients];
 }

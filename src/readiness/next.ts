@@ -1,151 +1,159 @@
-/** Chooses the one step to take now. test/readiness/next follows it until the cluster is ready. */
-import { isQuorum } from '../base/quorum.js';
-import { rolesOf, type ClusterState, type RoleState } from '../observe/cluster-state.js';
+/** Turns a plan into the one step to take now. test/readiness/next follows such steps until the cluster is ready. */
+import { involves } from '../base/fault-parties.js';
+import { placeOf, type Level } from '../base/reachability.js';
+import type { ClusterState, RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
-import { votingOf } from '../observe/voting.js';
-import { causeKey, distinctCauses, healingOf, processCause, repairOf, type Repair } from './causes.js';
+import { cheapestOf } from '../takeover/repairs.js';
+import { membersOf, repairSets } from '../takeover/tree.js';
+import { healingOf, identifier, processCause } from './causes.js';
 import type { Cluster } from './cluster.js';
-import { causeBehind, wholeHostOf } from './hosts.js';
-import { linkProblem, processProblem, startObstacle } from './infrastructure.js';
-import { idsOf, isUsable, type Concern } from './problem.js';
-import type { ReadinessFinding, Remedy, RootCause } from './readiness.js';
+import type { Cause, Meaning, Need } from './problem.js';
+import type { Remedy } from './readiness.js';
+import { act, idsOf, NO_REPAIR, repairOf, withPurpose, type Repair, type TargetedKind } from './repair.js';
+import { typedCommandsOf } from './setup.js';
 import { lacksEdits } from './storage-steps.js';
-import { storageProblemOf } from './storage.js';
+import { storageProblems } from './storage.js';
 
-/** One fault has one cause and one step, which covers the whole host and the roles that the fault has made abort. */
-export function withWholeStep(cluster: Cluster, concern: Concern): Concern {
-  const { remedy, rootCauses } = concern;
-  const { nextStep, command } = wholeStep(cluster, remedy);
-  const widened = rootCauses?.map((cause) => wholeCause(cluster, cause));
-  const sentence = nextStep.replace(/\.$/, () => `${remedy.purpose ?? ''}.`);
-  return {
-    ...concern,
-    rootCauses: widened && distinctCauses(widened),
-    remedy: { ...remedy, nextStep: command === 'heal' ? sentence + failingStartsText(cluster) : sentence, command },
-  };
-}
+/** A role needs those of the kinds before it. */
+const START_ORDER = ['kdc', 'journalnode', 'zookeeper', 'namenode', 'zkfc', 'datanode'] as const;
 
-/** A bare `heal` starts every dead role, and exits with 1 if one of them fails. Its other repairs remain. */
-function failingStartsText(cluster: Cluster): string {
-  const failing = cluster.everyRole.filter(
-    (role) => role.state === 'dead' && (lacksEdits(role) || storageProblemOf(cluster, role) !== undefined),
-  );
-  return failing.length === 0 ? '' : ` The command may fail to start ${idsOf(failing)}.`;
-}
+/** A process, a host or a fault. One command repairs any number of those of one kind. */
+export const isRemovable = ({ type }: Cause): boolean => type !== 'state' && type !== 'storage';
 
-/** The cause as it is reported and repaired: that of the role's host, if all its roles share it. */
-export function wholeCause(cluster: Cluster, cause: RootCause): RootCause {
-  const host = revivableHost(cluster, cause);
-  return host === undefined ? cause : { type: 'host', target: host, summary: `${host} is ${cause.type}` };
-}
+export class Planner {
+  /** Gives a cause as it is reported and repaired: as that of the role's host, if all its roles share it. */
+  readonly identify = identifier((cause) => this.#hostCauseOf(cause) ?? cause);
+  readonly #cluster: Cluster;
 
-function wholeStep(cluster: Cluster, remedy: Repair): Remedy {
-  const type = remedy.causes?.[0]?.type;
-  if (remedy.isSpecial || type === undefined || type === 'storage') return remedy;
-  const causes = remedy.causes?.filter((each) => each.type === type) ?? [];
-  if (remedy.command === 'heal' || type === 'host') return remedy;
-  const aborted = abortedBy(cluster, causes);
-  if (type === 'fault') return withRestarts(cluster, remedy, causes, aborted);
-  const targets = causes.map((cause) => processCause(type, revivableHost(cluster, cause) ?? cause.target));
-  if (type === 'down') {
-    // A ZKFC is not started with ZooKeeper, because it needs a znode that cannot be read until then.
-    const nameNodes = aborted.filter(({ kind }) => kind === 'namenode');
-    return repairOf(type, [...targets, ...nameNodes.map(({ id }) => processCause(type, id))]);
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
   }
-  const step = repairOf(type, targets);
-  // A NameNode that was replaced while it was frozen aborts, and `heal` starts it again.
-  const mayAbort = cluster
-    .ofKind('namenode')
-    .some(({ id, host }) => targets.some((it) => [id, host].includes(it.target)));
-  return mayAbort && cluster.active !== undefined
-    ? { ...step, command: 'heal' }
-    : withRestarts(cluster, step, causes, aborted);
-}
 
-/** Whether nothing but these causes keeps a role that is down from running. */
-function needsOnly(cluster: Cluster, role: RoleState, causes: readonly RootCause[]): boolean {
-  const { causes: needed, isSpecial } = processProblem(cluster, role)?.remedy ?? {};
-  const keys = causes.map(causeKey);
-  return needed?.every((each) => keys.includes(causeKey(each)) && !(isSpecial && each.type === 'down')) === true;
-}
+  /** The root causes of a requirement, and the cheapest set of them whose repair leaves it better than `level`. */
+  plan(need: Need, level: Level | undefined): { readonly causes: readonly Cause[]; readonly plan: readonly Cause[] } {
+    const sets = repairSets(need, level, this.identify);
+    const roles = START_ORDER.flatMap((kind) => this.#cluster.ofKind(kind).map(({ id }) => id));
+    const rank = ({ type, roles: [id = ''] }: Cause): number => (type === 'state' ? roles.length : roles.indexOf(id));
+    const plan = cheapestOf(sets.map((set) => set.toSorted((a, b) => rank(a) - rank(b))));
+    return {
+      causes: membersOf(sets).toSorted((a, b) => rank(a) - rank(b)),
+      // The repair of storage includes whatever else it needs.
+      plan: plan.toSorted((a, b) => Number(b.type === 'storage') - Number(a.type === 'storage')),
+    };
+  }
 
-const abortedBy = (cluster: Cluster, causes: readonly RootCause[]): readonly RoleState[] =>
-  cluster.roles.filter((role) => role.exit && startObstacle(cluster, role) && needsOnly(cluster, role, causes));
+  /** The first repair of a plan, together with those of `related` that the same command can perform. */
+  stepOf(plan: readonly Cause[], related: readonly Cause[], purposeOf: Meaning['purpose']): Repair {
+    const like = ({ repair }: Cause, among: readonly Cause[]): readonly Cause[] =>
+      among.filter((each) => isRemovable(each) && each.repair.kind === repair.kind);
+    const first = plan.find((cause) => this.#canJoin(cause, like(cause, plan))) ?? plan[0];
+    const transient = plan.every(({ repair }) => repair.transient);
+    if (first === undefined || !isRemovable(first)) return { ...(first?.repair ?? NO_REPAIR), transient };
+    const [alike, kind] = [like(first, related), first.repair.kind as TargetedKind];
+    const batch = alike.filter((each) => each === first || this.#canJoin(each, alike));
+    // The roles that have waited only for these repairs.
+    const freed = this.#cluster.roles
+      .flatMap((role) => this.#causesOf(role).map(this.identify))
+      .filter((cause) => cause.requires && !batch.includes(cause) && this.#canJoin(cause, batch));
+    const causes = kind === 'start' ? [...batch, ...freed.filter(({ isEffect }) => isEffect)] : batch;
+    const targets = causes.flatMap(({ repair }) => repair.targets ?? []);
+    const step = causes.length === 1 ? first.repair : repairOf(kind, targets);
+    const isWhole = kind !== 'start' && kind !== 'power' && freed.length > 0 && this.#isAll([...batch, ...freed]);
+    const starts = isWhole ? ` and start ${idsOf(freed.map(({ target: id }) => ({ id })))}` : '';
+    // A NameNode that was replaced while it was frozen aborts, and a bare `heal` starts it again.
+    const mayAbort = kind === 'resume' && this.#cluster.active && batch.some((cause) => this.#hasNameNode(cause));
+    const whole = isWhole || mayAbort ? ({ kind: 'power', command: 'heal' } as const) : {};
+    return { ...withPurpose(step, starts + (purposeOf?.(first) ?? '')), ...whole, transient };
+  }
 
-/** A bare `heal` also starts dead roles. It is the step if it would undo nothing else. */
-function withRestarts(
-  cluster: Cluster,
-  step: Remedy,
-  causes: readonly RootCause[],
-  aborted: readonly RoleState[],
-): Remedy {
-  const covered = [...causes.map(({ target }) => target), ...aborted.map(({ id }) => id)];
-  const broken = cluster.everyRole.filter(({ state }) => state === 'dead' || state === 'paused');
-  const isAll = [...cluster.faults, ...broken].every(({ id }) => covered.includes(id));
-  if (!isAll || aborted.length === 0 || aborted.some(({ state }) => state !== 'dead')) return step;
-  return { ...step, nextStep: step.nextStep.replace(/\.$/, ` and start ${idsOf(aborted)}.`), command: 'heal' };
-}
+  /** Waiting or reading a log is no advice while a lasting fault affects the roles concerned. */
+  suspectsOf(ids: readonly string[]): Repair | undefined {
+    const cluster = this.#cluster;
+    const places = ids.flatMap((id) => cluster.role(id) ?? []).map(placeOf);
+    const suspects = cluster.faults.filter(
+      ({ fault, untilMs }) => untilMs === undefined && places.some((place) => involves(fault, place)),
+    );
+    return suspects.length === 0 ? undefined : healingOf(cluster, suspects);
+  }
 
-/** The host that shares this role's fate, if one command can bring all its roles back. */
-function revivableHost(cluster: Cluster, cause: RootCause): string | undefined {
-  const host = wholeHostOf(cluster, cause);
-  if (host === undefined || cause.type === 'paused') return host;
-  const own = cluster.roles.filter((role) => role.host === host);
-  const starts = own.map(({ id }) => processCause('down', id));
-  const canStart = (role: RoleState): boolean =>
-    needsOnly(cluster, role, starts) && (role.kind !== 'zkfc' || findsElection(cluster, role));
-  return own.every(canStart) ? host : undefined;
-}
+  /** The step as it is reported. The commands act on a lab. */
+  remedyOf(repair: Repair): Remedy {
+    const cluster = this.#cluster;
+    const { kind, command, transient = false, cure, edit } = repair;
+    // A bare `heal` starts every dead role, and exits with 1 if one of them fails. Its other repairs remain.
+    const mayFail = (role: RoleState): boolean =>
+      role.state === 'dead' && (lacksEdits(role) || storageProblems(cluster, role).length > 0);
+    const failing = kind === 'power' ? cluster.everyRole.filter(mayFail) : [];
+    const isShown = cure !== undefined && !cluster.isWatched;
+    return {
+      nextStep: repair.text() + (failing.length === 0 ? '' : ` The command may fail to start ${idsOf(failing)}.`),
+      command: cluster.isWatched ? undefined : command,
+      transient,
+      ...(kind === 'decide' && { needsDecision: true }),
+      ...(isShown && { cure: { nextStep: cure.step.text(), command: cure.step.command, discards: cure.discards } }),
+      ...(edit && { edit }),
+      ...typedCommandsOf(cluster, repair),
+    };
+  }
 
-/** A ZKFC exits unless it reaches a quorum and its znode. Any ZKFC that has run is evidence of the znode. */
-function findsElection(cluster: Cluster, zkfc: RoleState): boolean {
-  const serves = (server: RoleState): boolean =>
-    (server.answers || server.host === zkfc.host) && isUsable(linkProblem(cluster, zkfc, server, { isNew: true }));
-  const hasRun = cluster.ofKind('zkfc').some(({ state, exit }) => state !== 'stopped' && exit === undefined);
-  return hasRun && isQuorum(votingOf(cluster.ofKind('zookeeper')), serves);
+  #causesOf(role: RoleState): readonly Cause[] {
+    const { obstacles } = this.#cluster.needs.running(role);
+    return isDown(role) ? obstacles.flatMap(({ causes }) => causes.filter(({ type }) => type === 'down')) : [];
+  }
+
+  #hasNameNode({ roles }: Cause): boolean {
+    return roles.some((id) => this.#cluster.role(id)?.kind === 'namenode');
+  }
+
+  /** Whether the cause's repair can succeed once `others` are repaired. */
+  #isFreedBy({ requires }: Cause, others: readonly Cause[], identify = this.identify): boolean {
+    return !requires || repairSets(requires, 'failed', identify).some((set) => set.every((it) => others.includes(it)));
+  }
+
+  /** A ZKFC is not started with ZooKeeper, because it needs a znode that cannot be read until then. */
+  #canJoin(cause: Cause, batch: readonly Cause[]): boolean {
+    const isZkfc = cause.type === 'down' && this.#cluster.role(cause.target)?.kind === 'zkfc';
+    return this.#isFreedBy(cause, isZkfc ? batch.filter(({ repair }) => repair.kind !== 'start') : batch);
+  }
+
+  /** Whether a bare `heal`, which also starts dead roles, would do exactly these repairs. */
+  #isAll(causes: readonly Cause[]): boolean {
+    const { faults, everyRole } = this.#cluster;
+    const broken = [...faults, ...everyRole.filter(({ state }) => state === 'dead' || state === 'paused')];
+    const covered = causes.flatMap(({ target, roles }) => [target, ...roles]);
+    const isStopped = everyRole.some(({ id, state }) => state === 'stopped' && covered.includes(id));
+    return !isStopped && broken.every(({ id }) => covered.includes(id));
+  }
+
+  /** A host is one cause if the same was done to all its roles, and one command can bring them all back. */
+  #hostCauseOf({ type, target }: Cause): Cause | undefined {
+    const cluster = this.#cluster;
+    const role = cluster.role(target);
+    if (role === undefined || cluster.isWatched || (type !== 'down' && type !== 'paused')) return undefined;
+    const own = cluster.everyRole.filter(({ host }) => host === role.host);
+    const isWhole = own.length > 1 && own.every(({ state, exit }) => state === role.state && exit === undefined);
+    if (!isWhole || !cluster.roles.some(({ state }) => state === 'running')) return undefined;
+    if (type === 'down' && !this.#canStartTogether(cluster.rolesOn(role.host))) return undefined;
+    return { ...processCause(type, role.host), type: 'host', roles: own.map(({ id }) => id) };
+  }
+
+  /** A ZKFC also exits unless it finds its znode. Any ZKFC that has run is evidence of that. */
+  #canStartTogether(roles: readonly RoleState[]): boolean {
+    const identify = identifier();
+    const causes = roles.flatMap((role) => this.#causesOf(role)).map(identify);
+    const hasZnode = this.#cluster.ofKind('zkfc').some(({ state, exit }) => state !== 'stopped' && exit === undefined);
+    return (
+      causes.length === roles.length &&
+      causes.every((it) => it.repair.targets?.[0]?.id === it.target && this.#isFreedBy(it, causes, identify)) &&
+      (hasZnode || roles.every(({ kind }) => kind !== 'zkfc'))
+    );
+  }
 }
 
 /** A role that is down cannot be started while its host's own files are invalid, so they are repaired first. */
-export function invalidFilesStep({ differingHosts = [], hosts }: ClusterState): Remedy | undefined {
+export function invalidFilesStep({ differingHosts = [], hosts }: ClusterState): Repair | undefined {
   const blocked = differingHosts.find(
     ({ host, error }) => error !== undefined && hosts.some(({ name, roles }) => name === host && roles.some(isDown)),
   );
-  if (blocked === undefined) return undefined;
-  const { host, keys, files } = blocked;
-  return { nextStep: `Correct ${[...keys, ...files].join(', ')} in ${host}'s own files.`, transient: false };
-}
-
-const repairs = ({ command }: Remedy): boolean => command !== undefined && !command.startsWith('logs ');
-
-type Step = Remedy & Pick<ReadinessFinding, 'id'> & Partial<Pick<ReadinessFinding, 'nameservice' | 'blocksPromotion'>>;
-
-/** A manual promotion that has to wait is not yet the step. */
-function waitBeforePromotion([first, ...others]: readonly Step[]): Step | undefined {
-  if (first?.id !== 'no-active' || first.command !== undefined) return undefined;
-  return others.find((each) => each.blocksPromotion && each.transient && each.nameservice === first.nameservice);
-}
-
-/** Both lists have the most urgent first. */
-export function nextOf(state: ClusterState, findings: readonly Step[], doubts: readonly Step[]): Remedy | undefined {
-  const steps = [...findings, ...doubts];
-  // Waiting for a failover is no advice while a fault puts its outcome in doubt.
-  const isAwaited = steps[0]?.id === 'no-active' && steps[0].transient;
-  const first = (isAwaited ? doubts.find(repairs) : waitBeforePromotion(steps)) ?? steps[0];
-  if (first === undefined) return undefined;
-  const { faults = [] } = state;
-  const lasting = faults.filter(({ untilMs }) => untilMs === undefined);
-  const healing =
-    lasting.length > 0 ? healingOf(lasting.map((it) => causeBehind({ roles: rolesOf(state), faults }, it))) : undefined;
-  // The rules for a failover consider every fault. Those for an election or a heartbeat do not.
-  const mayNotEnd = first.transient && first.id !== 'no-active' && healing !== undefined;
-  const isEnough = repairs(first) || first.needsDecision === true || (first.transient && !mayNotEnd);
-  // A standby reads its next edits once the roll has ended.
-  const roll =
-    first.id === 'standby-lag' ? doubts.find(({ id, transient }) => id === 'edits-gap' && transient) : undefined;
-  const { nextStep, command, transient, needsDecision, cure } = isEnough
-    ? first
-    : (steps.find(repairs) ?? healing ?? roll ?? first);
-  return nextStep === ''
-    ? undefined
-    : { nextStep, command, transient, ...(needsDecision && { needsDecision }), ...(cure && { cure }) };
+  return blocked && act(`Correct ${[...blocked.keys, ...blocked.files].join(', ')} in ${blocked.host}'s own files.`);
 }

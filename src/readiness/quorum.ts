@@ -3,28 +3,16 @@ import { isQuorum, quorumLength, type Voting } from '../base/quorum.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
 import type { Cluster } from './cluster.js';
-import { isUsable, rankOf, type Problem } from './problem.js';
+import { isUsable, type Need } from './problem.js';
 
 /** How many JournalNodes are a quorum. */
 export const majorityOf = (voters: readonly RoleState[]): number => quorumLength({ voters });
-
-/** The problem that decides whether a quorum works: the worst one in the best quorum. `problems` has one per voter. */
-export function quorumProblem(
-  { voters, groups }: Voting<RoleState>,
-  problems: readonly (Problem | undefined)[],
-): Problem | undefined {
-  const rank = (problem: Problem | undefined): number => (problem === undefined ? -1 : rankOf(problem));
-  const bestFirst = voters
-    .map(({ sid }, index) => ({ sid, problem: problems[index] }))
-    .sort((a, b) => rank(a.problem) - rank(b.problem));
-  return bestFirst[Math.min(quorumLength({ voters: bestFirst, groups }), voters.length) - 1]?.problem;
-}
 
 const membersText = (voters: readonly RoleState[]): string =>
   voters[0]?.kind === 'zookeeper' ? 'ZooKeeper servers' : 'JournalNodes';
 
 /** Whether a role is down or hangs. One that refuses to show its state is neither. */
-export const isSilent = (role: RoleState): boolean =>
+const isSilent = (role: RoleState): boolean =>
   isDown(role) || (!role.answers && (role.unavailable ?? 'slow') === 'slow');
 
 /**
@@ -39,14 +27,10 @@ export function silenceText({ isWatched }: Cluster, voting: Voting<RoleState>): 
     : `too few ${membersText(voters)} answer for a quorum`;
 }
 
-/** How many more failures a working quorum survives, if it lacks a member. `problems` has one entry per voter. */
-export function marginText(
-  { active }: Cluster,
-  voting: Voting<RoleState>,
-  problems: readonly (Problem | undefined)[],
-): string {
+/** How many more failures a working quorum survives, if it lacks a member. `members` has one part per voter. */
+export function marginText({ active }: Cluster, voting: Voting<RoleState>, members: readonly Need[]): string {
   const { voters, groups } = voting;
-  const usable = voters.filter((_, index) => isUsable(problems[index]));
+  const usable = voters.filter((_, index) => members.slice(index, index + 1).every(isUsable));
   if (usable.length === voters.length) return '';
   const kind = membersText(voters);
   const enough = groups === undefined ? `${quorumLength(voting)} are needed` : 'their weights make a quorum';

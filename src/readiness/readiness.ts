@@ -40,6 +40,7 @@ export const FINDING_IDS = [
   'kdc-unavailable',
   'stale-keytab',
   'settings-differ',
+  'observer-blocks-reads',
 ] as const;
 
 export type FindingId = (typeof FINDING_IDS)[number];
@@ -68,6 +69,13 @@ export interface RootCause {
   readonly summary: string;
 }
 
+/** Why a role exited or is refused, as in `nn1`, `aborted` and the exit's summary. Without a verb, a whole clause. */
+export interface Reason {
+  readonly role?: string;
+  readonly verb?: 'aborted' | 'exited' | 'reports' | 'has' | 'needs';
+  readonly text: string;
+}
+
 export interface ReadinessFinding extends Remedy {
   readonly id: FindingId;
   readonly severity: 'at-risk' | 'not-ready';
@@ -88,8 +96,14 @@ export interface ReadinessFinding extends Remedy {
   readonly blocksPromotion?: boolean;
   /** What the cluster has lost, without the reason: `no standby`. Absent if the summary is only a reason. */
   readonly impact?: string;
+  /** The effect with the root causes in place of the symptoms: `no standby (m1 is isolated)`. */
+  readonly causeSummary?: string;
+  /** The summary's own words describe the root causes. */
+  readonly namesCauses: boolean;
   /** The part of the evidence that says why roles exited or are refused. */
-  readonly why?: string;
+  readonly reasons?: readonly Reason[];
+  /** The condition's remedies add to the next step. */
+  readonly hasFurtherRemedies: boolean;
 }
 
 export interface Unverified {
@@ -99,6 +113,8 @@ export interface Unverified {
   readonly summary: string;
   /** The verdict depends on it, and is `unknown` unless a finding makes it `not-ready`. */
   readonly decisive: boolean;
+  /** The causes whose repair would remove the doubt. */
+  readonly rootCauses?: readonly RootCause[];
   /** Of a real cluster: a link that the failover needs, such as `zkfc2 to ZooKeeper`, and what would reveal it. */
   readonly link?: string;
   readonly reveal?: string;

@@ -1,45 +1,40 @@
 /** Why a NameNode is in safe mode, and whether waiting ends it. */
 import { durationText } from '../base/duration.js';
+import type { ConditionRef } from '../conditions/catalogue.js';
 import type { RoleState } from '../observe/cluster-state.js';
-import type { Repair } from './causes.js';
+import { any, condition } from '../takeover/tree.js';
+import { firstRepairOf } from './causes.js';
 import type { Cluster } from './cluster.js';
-import type { ObservableRef } from './conditions.js';
-import { contactProblem } from './data-nodes.js';
-import { dueToDisk, holdProblem, linkProblem, processProblem } from './infrastructure.js';
-import {
-  act,
-  advise,
-  idsOf,
-  isUsable,
-  limitingOf,
-  notObserved,
-  problemOf,
-  readLog,
-  waitFor,
-  worstOf,
-  type Problem,
-} from './problem.js';
-import { decision } from './storage-steps.js';
+import { contactProblems } from './data-nodes.js';
+import { dueToDisk, holdProblems, newLink } from './infrastructure.js';
+import { hasFailed, having, notObserved, problemOf, problemsBehind, type Need, type Problems } from './problem.js';
+import { act, advise, decision, idsOf, readLog, waitFor, type Repair } from './repair.js';
 
+const IN_SAFE_MODE = '{} {is|are} in safe mode';
 const REPORTS = 'safe-mode/block-reports';
 /** A DataNode retries a NameNode every 5 s, and reports as soon as it has registered. */
 const FIRST_REPORT_MS = 15_000;
 
-export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem | undefined {
+export function safeModeProblems(cluster: Cluster, nameNode: RoleState): Problems {
   const { id, safeMode, safeModeReason, safeModeLeftMs } = nameNode;
+  const held = having(holdProblems(cluster, nameNode, 'safe-mode'), { phrase: IN_SAFE_MODE, condition: 'safe-mode' });
+  if (!nameNode.answers) return held;
   if (safeMode === undefined) return notObserved(nameNode, 'the safe mode state');
-  if (!safeMode) return undefined;
-  const because = (evidence: string, remedy: Repair, condition: ObservableRef = 'safe-mode'): Problem =>
-    problemOf(nameNode, 'failed', '{} {is|are} in safe mode', evidence, { condition, ...remedy });
-  const lacksReports = (evidence: string, overrides: Partial<Repair> = {}): Problem => {
-    const obstacle = reportsObstacle(cluster, nameNode);
-    return because(`${evidence} ${obstacle.evidence ?? ''}`.trim(), { ...obstacle.remedy, ...overrides }, REPORTS);
-  };
-  const held = holdProblem(cluster, nameNode, 'safe-mode');
-  if (held !== undefined) return because(held.evidence, held.remedy);
+  if (!safeMode) return [];
+  if (held.length > 0) return held;
+  const because = (evidence: string | readonly string[], repair: Repair, condition?: ConditionRef): Problems =>
+    having(problemOf(nameNode, 'failed', IN_SAFE_MODE, evidence, repair), {
+      condition: condition ?? repair.remedyOf ?? 'safe-mode',
+    });
   switch (safeModeReason) {
-    case 'starting':
-      return because(`${id} is starting up.`, waitFor(`for ${id} to read the shared edits`), 'safe-mode/starting');
+    case 'starting': {
+      const reading = because(
+        `${id} is starting up.`,
+        waitFor(`for ${id} to read the shared edits`),
+        'safe-mode/starting',
+      );
+      return after(cluster.needs.journalOf(nameNode), reading);
+    }
     case 'extension':
       return because(
         `${id} has its block reports, and is waiting for dfs.namenode.safemode.extension.`,
@@ -48,15 +43,20 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
         ),
         'safe-mode/starting',
       );
-    case 'block-reports':
-      return lacksReports(`${id} needs more reports from DataNodes.`);
+    case 'block-reports': {
+      const { need, repair, condition } = reportsOf(cluster, nameNode);
+      return after(need, because(`${id} needs more reports from DataNodes.`, repair, condition));
+    }
     case 'manual':
     case 'resources': {
       const isManual = safeModeReason === 'manual';
       const evidence = isManual ? `Safe mode was turned on manually on ${id}.` : `${id} is low on disk space.`;
       const missing = missingReports(cluster, nameNode);
-      // The reports should come first, but what holds them up is no cause of this safe mode.
-      if (missing !== undefined) return lacksReports(`${evidence} ${missing}`, { transient: false, causes: undefined });
+      if (missing !== undefined) {
+        // The reports should come first, but what holds them up is no cause of this safe mode.
+        const { need, repair, condition } = reportsOf(cluster, nameNode);
+        return because([evidence, missing], { ...(firstRepairOf(need) ?? repair), transient: false }, condition);
+      }
       // Without an address, the command would also end another NameNode's wait for its block reports.
       const leave = cluster.dfsadminAt(nameNode, '-safemode leave');
       const step = cluster.isWatched
@@ -73,6 +73,13 @@ export function safeModeProblem(cluster: Cluster, nameNode: RoleState): Problem 
     case undefined:
       return because(`NameNodeInfo.Safemode is set on ${id}.`, readLog(nameNode));
   }
+}
+
+/** Waiting ends these problems only once `need` holds. */
+function after(need: Need, problems: Problems): Problems {
+  if (!hasFailed(need)) return problems;
+  const more = problemsBehind(need).flatMap(({ evidence }) => evidence);
+  return problems.map((each) => ({ ...each, evidence: [...each.evidence, ...more], requires: need }));
 }
 
 /** The evidence that block reports are missing, which the message for manual or low-space safe mode would hide. */
@@ -97,29 +104,21 @@ function hasReported({ liveAt = [], reportedAt = liveAt, uptimeMs = 0 }: RoleSta
   return (isOverdue ? liveAt : reportedAt).includes(nameNode.id);
 }
 
-/** Waiting helps only while a DataNode that has not reported yet is able to. */
-function reportsObstacle(
-  cluster: Cluster,
-  nameNode: RoleState,
-): { readonly remedy: Repair; readonly evidence?: string } {
-  if (cluster.isWatched) return { remedy: advise(REPORTS) };
-  const problems = cluster
-    .ofKind('datanode')
-    .filter((node) => !hasReported(node, nameNode))
-    .map((node) =>
-      worstOf(
-        processProblem(cluster, node),
-        linkProblem(cluster, node, nameNode, { isNew: true }),
-        node.refusal && contactProblem(cluster, node, nameNode),
-      ),
-    );
-  if (problems.length === 0)
-    return {
-      remedy: {
-        ...decision('restore the missing blocks, or give up their files'),
-        condition: 'safe-mode/missing-blocks',
-      },
-    };
-  const best = limitingOf(problems, 1);
-  return best === undefined || isUsable(best) ? { remedy: waitFor('for the DataNodes to report') } : best;
+/** Waiting helps only while a DataNode that has not reported yet is able to, which is what `need` says. */
+function reportsOf(cluster: Cluster, nameNode: RoleState): { need: Need; repair: Repair; condition: ConditionRef } {
+  const awaited = cluster.isWatched ? [] : cluster.ofKind('datanode').filter((node) => !hasReported(node, nameNode));
+  const reports = awaited.map((node) => {
+    const links = [
+      ...newLink(cluster, node, nameNode),
+      ...(node.refusal ? contactProblems(cluster, node, nameNode) : []),
+    ];
+    // Without a report, waiting is no advice, so a doubt counts as a failure.
+    const blocked = [...cluster.needs.running(node).obstacles, ...links].filter(({ level }) => level !== 'degraded');
+    return condition('report', [node], having(blocked, { level: 'failed' }));
+  });
+  const need = any('reports', [nameNode], ...reports);
+  if (cluster.isWatched) return { need, repair: advise(REPORTS), condition: REPORTS };
+  if (awaited.length > 0) return { need, repair: waitFor('for the DataNodes to report'), condition: REPORTS };
+  const repair = decision('restore the missing blocks, or give up their files');
+  return { need, repair, condition: 'safe-mode/missing-blocks' };
 }

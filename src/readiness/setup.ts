@@ -1,9 +1,11 @@
 /** Mistakes and gaps in the hosts' files, which come before every other step, and the steps of a build by hand. */
 import { type ClusterState, rolesOf, type SetupProblem } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
+import type { Cluster } from './cluster.js';
 import { knownCondition } from './conditions.js';
-import type { Concern } from './problem.js';
+import { concernOf, problemOf, type Concern } from './problem.js';
 import type { FindingId, Remedy } from './readiness.js';
+import { act, type Repair } from './repair.js';
 
 /** The finding that the failure of each reader causes. */
 const IDS: Readonly<Record<SetupProblem['reader'], FindingId>> = {
@@ -22,46 +24,42 @@ function dueProblem(state: ClusterState): SetupProblem | undefined {
   return setupProblems.find(({ effect }) => effect !== 'harmless' && (effect !== 'pending' || runs));
 }
 
-/** The files themselves only put a failover at risk. `others` say what has already failed. */
-export function setupConcern(state: ClusterState, others: readonly Concern[]): Concern | undefined {
+/** The files themselves only put a failover at risk. `hasFailed`: something else has failed already. */
+export function setupConcerns(state: ClusterState, hasFailed: boolean): readonly Concern[] {
   const problem = dueProblem(state);
-  if (problem === undefined) return undefined;
+  if (problem === undefined) return [];
   const { hosts, file, key, value, replaces, reader, summary, nextStep, command, typed } = problem;
   const edit = typed === undefined && command === undefined ? { hosts, file, key, value, replaces } : undefined;
-  const hasFailed = others.some(({ level }) => level === 'failed');
-  return {
-    id: hasFailed && state.active === undefined ? 'no-active' : IDS[reader],
-    level: hasFailed ? 'failed' : 'degraded',
+  const repair = { ...act(nextStep, command), ...(typed && { typed }), ...(edit && { edit }) };
+  const id = hasFailed && state.active === undefined ? 'no-active' : IDS[reader];
+  return concernOf(id, problemOf({ id: '' }, hasFailed ? 'failed' : 'degraded', summary, '', repair), {
     roles: rolesOf(state).flatMap(({ id, host, kind }) => (kind === reader && hosts.includes(host) ? id : [])),
-    summary,
-    evidence: '',
     condition: knownCondition(problem.condition) ?? 'invalid-configuration',
     names: { nameservice: state.nameservice },
     blocksWrites: state.active === undefined,
-    remedy: { nextStep, command, transient: false, ...(typed && { typed }), ...(edit && { edit }) },
-  };
+    isSetup: true,
+  });
 }
 
-const START: Readonly<Record<string, (kind: string) => string>> = {
+const START: Readonly<Partial<Record<Repair['kind'], (kind: string) => string>>> = {
   start: (kind) => (kind === 'zookeeper' ? 'zkServer.sh start' : `hdfs --daemon start ${kind}`),
   stop: (kind) => (kind === 'zookeeper' ? 'zkServer.sh stop' : `hdfs --daemon stop ${kind}`),
   restart: (kind) =>
     kind === 'zookeeper' ? 'zkServer.sh restart' : `hdfs --daemon stop ${kind}; hdfs --daemon start ${kind}`,
 };
 
-/** Adds Apache's commands for a step that starts or stops daemons, or that runs on a host. */
-export function withTypedCommands(state: ClusterState, step: Remedy): Remedy {
-  const [verb = '', ...targets] = step.command?.split(' ') ?? [];
-  if (verb === 'shell' && targets[1] === '--')
-    return { ...step, typed: [{ host: targets[0] ?? '', line: targets.slice(2).join(' ') }] };
-  const lineOf = Object.hasOwn(START, verb) ? START[verb] : undefined;
-  const roles = ['zookeeper', 'journalnode', 'namenode', 'zkfc', 'datanode'].flatMap((kind) =>
-    rolesOf(state).filter((role) => role.kind === kind && (targets.includes(role.id) || targets.includes(role.host))),
-  );
-  const typed = roles
-    .filter((role) => verb !== 'start' || isDown(role))
+/** Apache's commands for a step. In a lab that is built by hand, they also replace those that halab would run. */
+export function typedCommandsOf({ everyRole, isByHand }: Cluster, step: Repair): Pick<Remedy, 'typed'> {
+  if (step.typed !== undefined) return { typed: step.typed };
+  const [lineOf, targets] = [START[step.kind], step.targets?.map(({ id }) => id) ?? []];
+  const typed = ['zookeeper', 'journalnode', 'namenode', 'zkfc', 'datanode']
+    .flatMap((kind) => everyRole.filter((role) => role.kind === kind))
+    .filter(
+      (role) => (targets.includes(role.id) || targets.includes(role.host)) && (step.kind !== 'start' || isDown(role)),
+    )
     .flatMap(({ host, kind }) => (lineOf ? { host, line: lineOf(kind) } : []));
-  return typed.length === 0 ? step : { ...step, typed };
+  const all = step.onHost === undefined ? typed : [step.onHost];
+  return isByHand && all.length > 0 ? { typed: all } : {};
 }
 
 /** `On m1, m2: zkServer.sh start` */

@@ -1,15 +1,9 @@
 /** The commands that format, copy or empty a role's storage, each preceded by whatever it needs. */
-import { shellWord } from '../base/shell-word.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
-import { healingOf, hostCause, processCause, repair, repairOf, type Repair } from './causes.js';
+import { healingOf } from './causes.js';
 import type { Cluster } from './cluster.js';
-import { causeBehind } from './hosts.js';
-import { act, idsOf, waitFor } from './problem.js';
-
-const wordsOf = (roles: readonly RoleState[]): string => roles.map(({ id }) => id).join(' ');
-
-export const onHost = ({ host }: RoleState, command: string): string => `shell ${shellWord(host)} -- ${command}`;
+import { act, decision, idsOf, repairOf, runOn, waitFor, withPurpose, type Repair } from './repair.js';
 
 export const lacksEdits = ({ exit, stored }: RoleState): boolean =>
   (exit?.condition === 'edits-gap' && !stored?.hasAllEdits) || stored?.missingTxid !== undefined;
@@ -26,21 +20,16 @@ interface Needs {
 
 /** `step`, or the first thing that must be done before it. A repair of storage is never advised under a fault. */
 export function prepared(cluster: Cluster, { purpose, stopped = [], running = [] }: Needs, step: Repair): Repair {
-  const before = ({ nextStep, command, transient }: Repair): Repair => ({
-    nextStep: nextStep.replace(/\.$/, `, so that ${purpose}.`),
-    command,
-    transient,
-  });
+  const before = (first: Repair): Repair => withPurpose(first, `, so that ${purpose}`);
   const powerless = cluster.roles.find((role) => role.powerless);
-  if (powerless !== undefined) return before(repair(hostCause(powerless.host, true)));
-  if (cluster.faults.length > 0) return before(healingOf(cluster.faults.map((it) => causeBehind(cluster, it))));
-  const alive = stopped.filter((role) => !isDown(role));
-  if (alive.length > 0) return before(act(`Stop ${idsOf(alive)}.`, `stop ${wordsOf(alive)}`));
-  for (const type of ['paused', 'down'] as const) {
-    const absent = running.filter((role) => (type === 'down' ? isDown(role) : role.state === 'paused'));
-    const causes = absent.map(({ id }) => processCause(type, id));
-    if (causes.length > 0) return before(repairOf(type, causes));
-  }
+  if (powerless !== undefined) return before(repairOf('power', [{ id: powerless.host }]));
+  if (cluster.faults.length > 0) return before(healingOf(cluster, cluster.faults));
+  const steps = [
+    ['stop', stopped.filter((role) => !isDown(role))],
+    ['resume', running.filter(({ state }) => state === 'paused')],
+    ['start', running.filter(isDown)],
+  ] as const;
+  for (const [kind, roles] of steps) if (roles.length > 0) return before(repairOf(kind, roles));
   const silent = running.filter(({ answers }) => !answers);
   return silent.length > 0 ? before(waitFor(`for ${idsOf(silent)} to answer`)) : step;
 }
@@ -57,9 +46,10 @@ export function formatStep(cluster: Cluster, first: RoleState): Repair {
   return prepared(
     cluster,
     { purpose: `${first.id} can be formatted`, stopped: cluster.ofKind('namenode'), running: journalNodes },
-    act(
+    runOn(
+      first,
       `Format ${first.id} and the JournalNodes${isRepeated ? ' again. No directory holds any file or block' : ''}.`,
-      onHost(first, `hdfs namenode -format ${mode(isRepeated)}`),
+      `hdfs namenode -format ${mode(isRepeated)}`,
     ),
   );
 }
@@ -75,9 +65,10 @@ export function bootstrapStep(
   if (corrupt.includes(source))
     return decision(`no NameNode has a valid image, so do not restart ${source.id} before it has saved one`);
   if (isDown(source) && lacksEdits(source)) return restoreEdits(source);
-  const copy = act(
+  const copy = runOn(
+    standby,
     `Copy the namespace of ${source.id} to ${standby.id}.`,
-    onHost(standby, `hdfs namenode -bootstrapStandby ${mode(isFormatted(standby))}`),
+    `hdfs namenode -bootstrapStandby ${mode(isFormatted(standby))}`,
   );
   // Such a NameNode cannot start again, so it is stopped only once the source runs.
   return prepared(
@@ -111,7 +102,8 @@ export const wipeStep = (
   prepared(
     cluster,
     { purpose: `${roles.length > 1 ? 'their' : 'its'} directories can be emptied`, stopped: roles, running },
-    act(`Empty the directories of ${idsOf(roles)}. ${reason}`.trim(), `disk wipe ${wordsOf(roles)}`),
+    act(
+      `Empty the directories of ${idsOf(roles)}.${reason && ` ${reason}`}`,
+      `disk wipe ${roles.map(({ id }) => id).join(' ')}`,
+    ),
   );
-
-export const decision = (what: string): Repair => ({ ...act(`A person must decide: ${what}.`), needsDecision: true });

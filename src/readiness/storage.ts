@@ -3,42 +3,44 @@
  * damaged. It advises erasing a directory only if nothing that a user wrote is lost by that.
  */
 import { isQuorum } from '../base/quorum.js';
+import type { ConditionRef } from '../conditions/catalogue.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
 import { votingOf } from '../observe/voting.js';
-import type { Repair } from './causes.js';
 import type { Cluster } from './cluster.js';
-import { knownCondition, type ObservableRef } from './conditions.js';
-import { act, concernOf, idsOf, problemOf, problemsText, type Concern, type Problem } from './problem.js';
+import { knownCondition } from './conditions.js';
+import { concernOf, having, problemOf, statementsText, type Cause, type Concern, type Problems } from './problem.js';
 import { majorityOf } from './quorum.js';
-import {
-  bootstrapStep,
-  copyJournalStep,
-  decision,
-  formatStep,
-  lacksEdits,
-  onHost,
-  prepared,
-  wipeStep,
-} from './storage-steps.js';
+import { decision, idsOf, repairOf, runOn, type Repair } from './repair.js';
+import type { Reason } from './readiness.js';
+import { bootstrapStep, copyJournalStep, formatStep, lacksEdits, prepared, wipeStep } from './storage-steps.js';
 
 /** A Defect is one root cause, with a problem for each role that it keeps out. */
 interface Defect {
   readonly id: 'not-formatted' | 'storage-mismatch';
-  readonly problems: readonly Problem[];
+  readonly problems: Problems;
 }
 
-type Describe = (role: RoleState) => readonly [phrase: string, evidence: string];
+const UNFORMATTED: readonly ConditionRef[] = [
+  'namenode-not-formatted',
+  'journal-storage/not-formatted',
+  'election-not-formatted',
+];
 
-function defect(roles: readonly RoleState[], describe: Describe, condition: ObservableRef, step: Repair): Defect[] {
-  const problems = roles.map((role) => ({
-    ...problemOf(role, 'failed', ...describe(role), step),
-    why: describe(role)[1],
-  }));
-  const cause = { type: 'storage', target: idsOf(roles), summary: problemsText(problems) } as const;
-  const remedy = { ...step, condition, causes: [cause] };
-  const id = condition.endsWith('not-formatted') ? 'not-formatted' : 'storage-mismatch';
-  return roles.length === 0 ? [] : [{ id, problems: problems.map((each) => ({ ...each, remedy })) }];
+/** A reason that is only a text says what the role has. */
+type Describe = (role: RoleState) => readonly [phrase: string, why: string | Reason];
+
+function defect(roles: readonly RoleState[], describe: Describe, condition: ConditionRef, repair: Repair): Defect[] {
+  const [ids, target] = [roles.map(({ id }) => id), idsOf(roles)];
+  const phrase = statementsText(roles.map((role) => ({ phrase: describe(role)[0], role: role.id })));
+  const cause: Cause = { type: 'storage', target, phrase, role: '', roles: ids, repair };
+  const problems = roles.flatMap((role) => {
+    const [own, text] = describe(role);
+    const why: Reason = typeof text === 'string' ? { role: role.id, verb: 'has', text } : text;
+    return having(problemOf(role, 'failed', own, '', [cause]), { why, condition });
+  });
+  const id = UNFORMATTED.includes(condition) ? 'not-formatted' : 'storage-mismatch';
+  return roles.length === 0 ? [] : [{ id, problems }];
 }
 
 const namespaceOf = ({ stored }: RoleState): string | undefined => stored?.namespaceId;
@@ -54,10 +56,7 @@ const keepOrDiscard = (holders: readonly RoleState[]): Repair =>
   decision(`restore or discard the data on ${idsOf(holders)}`);
 
 /** After a second format, the usual cure is to give up what the first one held. `step` is its next step. */
-const withCure = (choice: Repair, { nextStep, command }: Repair, discards: string): Repair => ({
-  ...choice,
-  cure: { nextStep, command, discards },
-});
+const withCure = (choice: Repair, step: Repair, discards: string): Repair => ({ ...choice, cure: { step, discards } });
 
 const EARLIER_FILES = 'the files that were written before the last format';
 
@@ -65,14 +64,13 @@ const EARLIER_FILES = 'the files that were written before the last format';
 const lacking =
   (owners: string, current: string): Describe =>
   (role) => {
-    if (role.stored?.isDamaged)
-      return ['{} {has|have} no valid fsimage', `${role.id} has no image that matches its checksum.`];
-    if (namespaceOf(role) === undefined) return ['{} {is|are} not formatted', `${role.id} has no VERSION file.`];
-    const evidence = `${role.id} has the namespaceID ${namespaceOf(role)}, and ${owners} have ${current}.`;
+    if (role.stored?.isDamaged) return ['{} {has|have} no valid fsimage', 'no image that matches its checksum'];
+    if (namespaceOf(role) === undefined) return ['{} {is|are} not formatted', 'no VERSION file'];
+    const evidence = `the namespaceID ${namespaceOf(role)}, and ${owners} have ${current}`;
     return ['{} {has|have} another namespace', evidence];
   };
 
-function nameNodeCondition(role: RoleState): ObservableRef {
+function nameNodeCondition(role: RoleState): ConditionRef {
   if (role.stored?.isDamaged) return 'image-corrupt';
   return namespaceOf(role) === undefined ? 'namenode-not-formatted' : 'namespace-mismatch/namenode';
 }
@@ -159,13 +157,13 @@ function committedTxidDefects(cluster: Cluster, source: RoleState): readonly Def
   const step = prepared(
     cluster,
     { purpose: `${source.id} can be formatted`, stopped: cluster.ofKind('namenode'), running: nodes },
-    act(`Format ${source.id} again, while no NameNode runs.`, onHost(source, 'hdfs namenode -format -force')),
+    runOn(source, `Format ${source.id} again, while no NameNode runs.`, 'hdfs namenode -format -force'),
   );
   return defect(
     ahead,
     (node) => [
       '{} {has|have} the committed txid of an earlier format',
-      `${node.id} has the committed txid ${committedAt(node)}, but no edit after ${node.txid}.`,
+      `the committed txid ${committedAt(node)}, but no edit after ${node.txid}`,
     ],
     'namespace-mismatch',
     holders.length > 0 ? withCure(keepOrDiscard(holders), step, 'the edits since the last format') : step,
@@ -174,12 +172,12 @@ function committedTxidDefects(cluster: Cluster, source: RoleState): readonly Def
 
 function erasedDefects(erased: readonly RoleState[]): readonly Defect[] {
   const holders = erased.filter(({ files = 2 }) => files > 1);
-  const stop = act(`Stop ${idsOf(erased)}.`, `stop ${erased.map(({ id }) => id).join(' ')}`);
+  const stop = repairOf('stop', erased);
   return defect(
     erased,
-    ({ id, blockPoolId, stored }) => [
+    ({ blockPoolId, stored }) => [
       '{} {has|have} been formatted while running',
-      `${id} has the block pool ${blockPoolId} in memory, and ${stored?.blockPoolId} in its directory.`,
+      `the block pool ${blockPoolId} in memory, and ${stored?.blockPoolId} in its directory`,
     ],
     'namespace-mismatch/namenode',
     holders.length > 0
@@ -211,7 +209,7 @@ function dataNodeDefects(cluster: Cluster, { id, stored: { clusterId } = {} }: R
       foreign,
       (node) => [
         '{} {has|have} the clusterID of an earlier format',
-        `${node.id} has the clusterID ${node.stored?.clusterId}, and ${id} has ${clusterId}.`,
+        `the clusterID ${node.stored?.clusterId}, and ${id} has ${clusterId}`,
       ],
       'datanodes-unregistered/cluster-id',
       withBlocks.length > 0
@@ -220,7 +218,7 @@ function dataNodeDefects(cluster: Cluster, { id, stored: { clusterId } = {} }: R
     ),
     ...defect(
       twins,
-      (node) => ['{} {has|have} the id of another DataNode', `${node.id} has the datanodeUuid ${node.stored?.uuid}.`],
+      (node) => ['{} {has|have} the id of another DataNode', `the datanodeUuid ${node.stored?.uuid}`],
       'datanodes-unregistered/copied',
       spare === undefined
         ? keepOrDiscard(twins)
@@ -240,7 +238,10 @@ function zooKeeperDefects(cluster: Cluster): readonly Defect[] {
     ? wipeStep(cluster, damaged, 'The other servers have its data.', intact)
     : keepOrDiscard(damaged);
   const condition = knownCondition(damaged[0]?.exit?.condition) ?? 'zookeeper-storage';
-  const describe: Describe = ({ id, exit }) => ['{} {has|have} damaged data', `${id} aborted: ${exit?.summary}.`];
+  const describe: Describe = ({ id, exit }) => [
+    '{} {has|have} damaged data',
+    { role: id, verb: 'aborted', text: exit?.summary ?? '' },
+  ];
   return [...defect(damaged, describe, condition, step), ...electionDefects(cluster)];
 }
 
@@ -250,10 +251,10 @@ function electionDefects(cluster: Cluster): readonly Defect[] {
   if (cluster.service.electionMissing !== true || cluster.isWatched || first === undefined) return [];
   // ZooKeeper refuses a client that has seen more transactions than it has.
   const refused = zkfcs.filter(({ inElection, hasSession }) => inElection && hasSession === false);
-  const format = act('Create the election znode.', onHost(first, 'hdfs zkfc -formatZK -nonInteractive'));
+  const format = runOn(first, 'Create the election znode.', 'hdfs zkfc -formatZK -nonInteractive');
   return defect(
     zkfcs,
-    () => ['ZooKeeper is not formatted', `The parent znode ${cluster.map.electionZnode} does not exist.`],
+    () => ['ZooKeeper is not formatted', { text: `The parent znode ${cluster.map.electionZnode} does not exist` }],
     'election-not-formatted',
     prepared(cluster, { purpose: 'ZooKeeper can be formatted', stopped: refused }, format),
   );
@@ -268,18 +269,15 @@ function defectsOf(cluster: Cluster): readonly Defect[] {
 }
 
 /** Why this role cannot take part, or should not be started, until storage has been repaired. */
-export function storageProblemOf(cluster: Cluster, role: RoleState): Problem | undefined {
+export function storageProblems(cluster: Cluster, role: RoleState): Problems {
   const problems = defectsOf(cluster).flatMap((each) => each.problems);
   const erased = role.kind === 'namenode' && isDown(role) ? cluster.roles.find(runsErased) : undefined;
-  return problems.find((each) => each.role === (erased ?? role).id);
+  return problems.filter((each) => each.role === (erased ?? role).id).slice(0, 1);
 }
 
 /** The root causes themselves. What they mean for a failover is in the findings that share them. */
 export const storageConcerns = (cluster: Cluster): readonly Concern[] =>
-  defectsOf(cluster).flatMap(({ id, problems }) =>
-    concernOf(
-      id,
-      problems,
-      problems.some(({ role }) => role === cluster.active?.id) ? { blocksWrites: true } : { level: 'degraded' },
-    ),
-  );
+  defectsOf(cluster).flatMap(({ id, problems }) => {
+    const blocksWrites = problems.some(({ role }) => role === cluster.active?.id);
+    return concernOf(id, problems, { blocksWrites, limit: blocksWrites ? undefined : 'degraded', isOverview: true });
+  });

@@ -5,8 +5,9 @@
 import { durationText } from '../base/duration.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import type { Cluster } from './cluster.js';
-import { act, problemOf, readLog, type Problem } from './problem.js';
+import { problemOf, type Problems } from './problem.js';
 import { majorityOf } from './quorum.js';
+import { act, readLog } from './repair.js';
 
 /** Allowance for the polls and for the cache of Hadoop's metrics. */
 const SLACK_MS = 20_000;
@@ -45,13 +46,13 @@ export function normalLoadIntervalMs(cluster: Cluster, standby: RoleState): numb
   return Math.max(0, config.rollPeriodMs) + passes * config.tailPeriodMs + LOADING_MS;
 }
 
-export function tailingProblem(cluster: Cluster, standby: RoleState): Problem | undefined {
+export function tailingProblems(cluster: Cluster, standby: RoleState): Problems {
   const { id, tailing, txid, config, sinceEditsMs = 0 } = standby;
   const nodes = cluster.ofKind('journalnode');
   // Without a quorum, the JournalNodes' own finding is the cause.
-  if (tailing === undefined || nodes.filter(({ formatted }) => formatted).length < majorityOf(nodes)) return undefined;
+  if (tailing === undefined || nodes.filter(({ formatted }) => formatted).length < majorityOf(nodes)) return [];
   const { listingMs = 0, sinceLoadMs = Infinity, sinceListingMs = Infinity } = tailing;
-  if (isRecent(standby, sinceLoadMs) && sinceLoadMs <= sinceListingMs) return undefined;
+  if (isRecent(standby, sinceLoadMs) && sinceLoadMs <= sinceListingMs) return [];
   const open = cluster.active?.openSegment?.firstTxid;
   const hasUnread = open !== undefined && txid !== undefined && BigInt(txid) + 1n < BigInt(open);
   const isStuck = hasUnread && sinceEditsMs > normalLoadIntervalMs(cluster, standby);
@@ -61,7 +62,7 @@ export function tailingProblem(cluster: Cluster, standby: RoleState): Problem | 
     const remedy = act(`Check the network and the firewall between ${id} and the JournalNodes.`);
     return problemOf(standby, 'failed', '{} {gets|get} no answer from the JournalNodes', evidence, remedy);
   }
-  if (!isStuck) return undefined;
+  if (!isStuck) return [];
   // A long checkpoint also stops the tailing.
   return problemOf(standby, 'unknown', '{} {is|are} not reading the edits on the JournalNodes', '', readLog(standby));
 }

@@ -2,34 +2,40 @@
 import type { RoleState } from '../observe/cluster-state.js';
 import { isWholeEnsemble } from '../observe/watch/cross-checks.js';
 import type { Cluster } from './cluster.js';
-import { heardBy, minReplicationOf } from './data-nodes.js';
-import { idsOf } from './problem.js';
-import type { FindingId, Readiness, Unverified } from './readiness.js';
+import { heardBy } from './data-node-counts.js';
+import { minReplicationOf } from './data-nodes.js';
+import { concernOf, doubtOf, type Concern, type Meaning } from './problem.js';
+import type { FindingId, Readiness } from './readiness.js';
+import { idsOf } from './repair.js';
 import { isSeenTailing, nextReadLimitMs } from './tailing.js';
 
-export function unseenLinks(cluster: Cluster, successors: readonly RoleState[]): readonly Unverified[] {
-  if (!cluster.isWatched) return [];
-  const { nameservice } = cluster.map;
-  const unseen = (id: FindingId, link: string, summary: string, reveal?: string, decisive = true): Unverified[] =>
-    reveal === undefined ? [] : [{ id, nameservice, summary, decisive, link, reveal }];
-  const ofZkfc = (zkfc: RoleState): readonly Unverified[] => {
-    const { id, config } = zkfc;
-    // No setting shows whether sshfence can log in, so only methods that are not known decide.
-    const lacksMethods = config?.zkfc === undefined;
-    return [
-      ...unseen('standby-zkfc', `${id} to ZooKeeper`, `the ZooKeeper session of ${id}`, forSession(cluster, zkfc)),
-      ...unseen('fencing', `fencing by ${id}`, `whether ${id} can fence the active`, forFencing(zkfc), lacksMethods),
-    ];
-  };
-  const ofStandby = (standby: RoleState): readonly Unverified[] => {
-    const [{ id }, zkfc, reveal] = [standby, cluster.zkfcOf(standby), forTailing(cluster, standby)];
-    return [
-      ...(zkfc === undefined ? [] : ofZkfc(zkfc)),
-      ...unseen('journal-quorum', `${id} to JournalNodes`, `whether ${id} still reaches the JournalNodes`, reveal),
-      ...unseen('no-datanode', `DataNodes to ${id}`, `whether DataNodes reach ${id}`, forHeartbeats(standby)),
-    ];
-  };
-  return successors.filter(({ answers }) => answers).flatMap(ofStandby);
+const unseen = (
+  id: FindingId,
+  link: string,
+  summary: string,
+  reveal?: string,
+  limit?: Meaning['limit'],
+): readonly Concern[] =>
+  reveal === undefined ? [] : concernOf(id, doubtOf(summary), { limit, unseen: { link, reveal } });
+
+export function unseenLinks(cluster: Cluster, standby: RoleState): readonly Concern[] {
+  if (!cluster.isWatched || !standby.answers) return [];
+  const [{ id }, zkfc, reveal] = [standby, cluster.zkfcOf(standby), forTailing(cluster, standby)];
+  return [
+    ...(zkfc === undefined ? [] : linksOfZkfc(cluster, zkfc)),
+    ...unseen('journal-quorum', `${id} to JournalNodes`, `whether ${id} still reaches the JournalNodes`, reveal),
+    ...unseen('no-datanode', `DataNodes to ${id}`, `whether DataNodes reach ${id}`, forHeartbeats(standby)),
+  ];
+}
+
+function linksOfZkfc(cluster: Cluster, zkfc: RoleState): readonly Concern[] {
+  const { id, config } = zkfc;
+  // No setting shows whether sshfence can log in, so only methods that are not known decide.
+  const limit = config?.zkfc === undefined ? 'unknown' : 'unchecked';
+  return [
+    ...unseen('standby-zkfc', `${id} to ZooKeeper`, `the ZooKeeper session of ${id}`, forSession(cluster, zkfc)),
+    ...unseen('fencing', `fencing by ${id}`, `whether ${id} can fence the active`, forFencing(zkfc), limit),
+  ];
 }
 
 /** For `--strict`: the verdict also depends on a link that cannot be seen from outside. */

@@ -1,5 +1,4 @@
 /** One case of the oracle for causes. Each experiment runs on its own copy of the broken cluster. */
-import { subsetsOf } from '../../../src/readiness/causes.js';
 import { groupFindings } from '../../../src/readiness/groups.js';
 import { readinessLine } from '../../../src/readiness/text.js';
 import { hasOneFault, openCase } from './cause-cases.js';
@@ -20,6 +19,8 @@ const TRIALS = [
   // A promotion over a connection that is already open times out after 60 s. The repair ends the outage sooner.
   { limitMs: 20_000, isRace: true },
 ];
+
+const subsetsOf = (items) => items.reduce((all, item) => all.flatMap((some) => [[...some, item], some]), [[]]);
 
 async function inCopy(seed, work, options = {}) {
   const cluster = await openCase(seed, options);

@@ -1,6 +1,6 @@
 /** Storage that is empty, damaged or of another namespace. A step may erase a directory only if that loses nothing. */
 import { describe, expect, test } from 'vitest';
-import { isOfStorage } from '../../../src/readiness/groups.js';
+const isOfStorage = ({ id }) => id === 'not-formatted' || id === 'storage-mismatch';
 import { slowDisk } from '../../account/sequences.js';
 import {
   aborted,

@@ -1,0 +1,150 @@
+/** Everything on which one nameservice's verdict depends: the requirements of a takeover, and its present state. */
+import type { ClusterState, RoleState } from '../observe/cluster-state.js';
+import { activeConcerns } from './active.js';
+import type { Cluster } from './cluster.js';
+import { countRisks, hasCountedDataNodes } from './data-node-counts.js';
+import { activeDataNodeConcerns, dataNodeRisks, pipelineConcerns } from './data-nodes.js';
+import { refusalConcerns, settingConcerns } from './differing-settings.js';
+import { fencingRisks } from './fencing.js';
+import { journalNodesOf } from './journal-lists.js';
+import { kerberosConcerns } from './kerberos.js';
+import { labFileConcerns } from './lab-files.js';
+import {
+  concernOf,
+  doubtOf,
+  hasFailed,
+  isUsable,
+  problemOf,
+  unverified,
+  type Concern,
+  type Meaning,
+  type Need,
+} from './problem.js';
+import type { FindingId } from './readiness.js';
+import { act, advise, type Repair } from './repair.js';
+import { isObserver, lagConcerns, observerConcerns } from './standby.js';
+import { storageConcerns } from './storage.js';
+import { unseenLinks } from './unseen-links.js';
+import { blindSpots, jmxConcerns } from './watched.js';
+
+export interface ServiceConcerns {
+  /** These are reported before and after the requirements of the takeover. */
+  readonly before: readonly Concern[];
+  readonly after: readonly Concern[];
+  /** Undefined if the cluster is too far from one for its requirements to help. */
+  readonly takeover?: Need;
+}
+
+const ofCluster = (
+  id: FindingId,
+  phrase: string,
+  evidence: string,
+  repair: Repair,
+  more: Meaning = {},
+): readonly Concern[] => concernOf(id, problemOf({ id: '' }, 'failed', phrase, evidence, repair), { repair, ...more });
+
+const stopped = (): readonly Concern[] =>
+  ofCluster('no-active', 'the cluster is not running', 'Every process is down.', advise('no-active/stopped', 'up'), {
+    blocksWrites: true,
+  });
+
+function unreachable(): readonly Concern[] {
+  const evidence = 'Every connection from this machine was refused, or had no route.';
+  const meaning = { names: { namenode: 'any NameNode' }, blocksWrites: true };
+  return ofCluster('no-active', 'no daemon accepts connections', evidence, advise('namenode-unreachable'), meaning);
+}
+
+/** The one finding that makes all others pointless, if there is one. */
+function overridingConcerns(cluster: Cluster, { undiscovered }: ClusterState): readonly Concern[] {
+  // One NameNode that is down says nothing about the others.
+  const other = act("Specify another NameNode's web address, or the configuration directory, which names all.");
+  if (undiscovered !== undefined) return concernOf('no-active', doubtOf(undiscovered, other));
+  const { length } = cluster.ofKind('namenode');
+  const isStopped = cluster.roles.every(({ state }) => state === 'stopped' || state === 'dead');
+  if (isStopped && cluster.isWatched) return unreachable();
+  if (cluster.isByHand && length === 0) return stopped();
+  // `up` formats a new lab, but does not repair one.
+  const isNew = cluster.roles.every(({ stored }) => stored?.namespaceId === undefined);
+  const startsWhole = isNew ? !cluster.isByHand : storageConcerns(cluster).length === 0;
+  if (isStopped && cluster.faults.length === 0 && startsWhole) return stopped();
+  if (length > 1 || cluster.active === undefined) return [];
+  const repair = advise('no-standby/not-configured');
+  return ofCluster('no-standby', 'no standby is configured', 'The configuration has one NameNode.', repair);
+}
+
+/** The standbys that are closest to a takeover, and have no known obstacle. */
+export function successorsOf(cluster: Cluster, takeover: Need | undefined): readonly RoleState[] {
+  const candidates = takeover?.parts.find(({ name }) => name === 'successor')?.parts ?? [];
+  const closest = candidates.some(isUsable) ? candidates.filter(isUsable) : candidates.filter((it) => !hasFailed(it));
+  return closest.flatMap(({ roles }) => cluster.role(roles[0]) ?? []);
+}
+
+export function concernsOf(cluster: Cluster, state: ClusterState): ServiceConcerns {
+  const files = labFileConcerns(state, cluster.map.nameservice);
+  const overriding = overridingConcerns(cluster, state);
+  if (overriding.length > 0) return { before: [...files, ...overriding], after: [] };
+  const { former } = cluster.world;
+  const ofStandbys = cluster.standbys.flatMap((standby) => [
+    ...(former && cluster.map.automaticFailover ? fencingRisks(cluster, standby, former) : []),
+    ...lagConcerns(cluster, standby),
+    ...dataNodeRisks(cluster, standby),
+    ...countRisks(cluster, standby),
+    ...refusalConcerns(cluster, standby),
+  ]);
+  const [nameNodes, takeover] = [cluster.ofKind('namenode'), cluster.needs.takeover('serving')];
+  return {
+    before: [...files, ...jmxConcerns(cluster), ...kerberosConcerns(cluster), ...activeConcerns(cluster)],
+    takeover,
+    after: [
+      ...ofStandbys,
+      ...nameNodes.filter(isObserver).flatMap((observer) => observerConcerns(cluster, observer)),
+      ...(cluster.active ? activeDataNodeConcerns(cluster, cluster.active) : []),
+      ...pipelineConcerns(cluster),
+      ...storageConcerns(cluster),
+      ...(nameNodes.length > 1 ? [...modeConcerns(cluster), ...missingEvidence(cluster)] : []),
+      ...settingConcerns(cluster),
+      ...successorsOf(cluster, takeover).flatMap((standby) => unseenLinks(cluster, standby)),
+      ...blindSpots(cluster),
+    ],
+  };
+}
+
+/** A requirement holds if the cluster has none of the roles that it is about, which may only mean that none is known. */
+function missingEvidence(cluster: Cluster): readonly Concern[] {
+  const { isWatched, active, world, standbys } = cluster;
+  const none = isWatched
+    ? 'no JournalNode is known from dfs.namenode.shared.edits.dir'
+    : 'the shared edits are not on JournalNodes';
+  const isUnread = ({ txid }: { txid?: string }): boolean =>
+    isWatched && txid !== undefined && BigInt(txid) + 1n < BigInt(active?.openSegment?.firstTxid ?? 0);
+  const hasServers = !world.isAutomatic || world.voters.length > 0 || world.ensemble.isFollowed;
+  const hasDataNodes = world.dataNodes.length > 0 || hasCountedDataNodes(cluster);
+  return [
+    ...(journalNodesOf(cluster).length === 0
+      ? unverified('journal-quorum', 'unknown', none)
+      : unverified('edits-gap', 'unchecked', 'whether the stored edits can be read and applied')),
+    ...standbys
+      .filter(isUnread)
+      .flatMap(({ id }) =>
+        unverified('edits-gap', 'unchecked', `whether the JournalNodes have all edits that ${id} needs`),
+      ),
+    ...(hasServers ? [] : unverified('zookeeper-quorum', 'unknown', 'no ZooKeeper server is observed')),
+    ...(hasDataNodes ? [] : unverified('no-datanode', 'unchecked', 'block storage: no DataNode is observed')),
+  ];
+}
+
+/** A client's configuration may omit automatic failover, so in a watched cluster the NameNodes' settings decide. */
+function modeConcerns(cluster: Cluster): readonly Concern[] {
+  const { automaticFailover } = cluster.map;
+  const modes = cluster.isWatched
+    ? cluster.ofKind('namenode').flatMap((each) => each.automaticFailover ?? [])
+    : [automaticFailover];
+  const evidence = 'dfs.ha.automatic-failover.enabled is false.';
+  if (modes.length > 0 && !modes.includes(true))
+    return ofCluster('manual-failover', 'failover is manual', evidence, advise('automatic-failover-off'));
+  if (automaticFailover && !modes.includes(false)) return [];
+  const summary = modes.includes(false)
+    ? 'the NameNodes disagree on dfs.ha.automatic-failover.enabled'
+    : 'ZooKeeper and the ZKFCs were not read: these files do not enable automatic failover';
+  return unverified('manual-failover', 'unknown', summary);
+}

@@ -1,0 +1,159 @@
+/** Which finding each requirement of a takeover becomes. */
+import type { ConditionRef } from '../conditions/catalogue.js';
+import { conditionOf } from '../conditions/catalogue.js';
+import { obstaclesOf } from '../takeover/tree.js';
+import type { Cluster } from './cluster.js';
+import { CONDITIONS } from './conditions.js';
+import { journalNodesOf } from './journal-lists.js';
+import { ERASED_EDITS, quorumCondition } from './journal.js';
+import {
+  hasFailed,
+  isUsable,
+  problemsBehind,
+  riskOf,
+  type Cause,
+  type Concern,
+  type Meaning,
+  type Need,
+} from './problem.js';
+import { marginText, silenceText } from './quorum.js';
+import type { FindingId } from './readiness.js';
+
+/** `nameNode` is the candidate whose requirement it is, or the one that it names. */
+type Interpretation = (need: Need, cluster: Cluster, nameNode: string) => readonly Concern[];
+
+const as = (id: FindingId, need: Need, meaning: Meaning = {}): readonly Concern[] => [{ id, need, ...meaning }];
+
+const orSlow = (need: Need): ConditionRef | undefined =>
+  need.level === 'degraded' && problemsBehind(need).some(({ causes }) => causes[0]?.type === 'fault')
+    ? 'slow-takeover'
+    : undefined;
+
+/** A NameNode that was active when it froze finds its epoch outdated, and aborts. */
+const toRegainStandby =
+  ({ active }: Cluster): Meaning['purpose'] =>
+  ({ repair }) =>
+    active && ` to regain a standby${repair.kind === 'resume' ? '; restart it if it aborts' : ''}`;
+
+export const toAvoidFencing = ({ world: { former } }: Cluster, { roles }: Cause): string | undefined =>
+  former && roles.includes(former.id) ? `, so that ${former.id} needs no fencing` : undefined;
+
+function journalConcerns(need: Need, cluster: Cluster, id?: string): readonly Concern[] {
+  const voting = { voters: journalNodesOf(cluster, cluster.role(id)) };
+  if (isUsable(need))
+    return riskOf('journal-degraded', obstaclesOf(need), { detail: marginText(cluster, voting, need.parts) });
+  const meaning = { doubt: silenceText(cluster, voting), condition: quorumCondition(need) };
+  if (id !== undefined) return as('journal-quorum', need, { ...meaning, title: `no JournalNode quorum for ${id}` });
+  const names = { namenode: cluster.active?.id };
+  return as('journal-quorum', need, { ...meaning, title: 'no JournalNode quorum', names, blocksWrites: true });
+}
+
+/** A ZKFC's session may be on any of the servers, so each link is a risk. The ensemble has a finding of its own. */
+export function sessionConcerns(id: FindingId, need: Need, { needs }: Cluster): readonly Concern[] {
+  const linksOf = (servers: readonly Need[]): readonly Need[] => servers.flatMap(({ parts }) => parts.slice(1));
+  const working = need.parts.filter(({ parts }) => parts.slice(0, 1).every(isUsable));
+  if (isUsable(need)) return riskOf(id, linksOf(working).flatMap(obstaclesOf));
+  if (!isUsable(needs.ensemble()) && !linksOf(need.parts).every(hasFailed)) return [];
+  const summary = `${need.roles[0]} ${hasFailed(need) ? 'cannot' : 'may not'} reach a ZooKeeper quorum`;
+  return as(id, need, { summary, roles: need.roles, condition: 'zkfc-session-lost', isOverview: true });
+}
+
+function dataNodeConcerns(need: Need, { active, needs, isWatched }: Cluster, id: string): readonly Concern[] {
+  if (isUsable(need)) return [];
+  const effect =
+    active === undefined || hasFailed(needs.blocks(active))
+      ? { names: { namenode: 'any NameNode' }, detail: 'A failover does not change that.' }
+      : { detail: `Clients are affected once ${id} is promoted.` };
+  return as('no-datanode', need, { ...effect, ...(!isWatched && { title: 'too few DataNodes' }) });
+}
+
+/** In the order of the findings. */
+const MEANINGS: Readonly<Record<string, Interpretation>> = {
+  // A NameNode that is started before the JournalNodes have a quorum aborts again, so they come first.
+  journal: (need, cluster) => journalConcerns(need, cluster),
+  ensemble(need, cluster) {
+    const [{ voting }, [best = need]] = [cluster.world.ensemble, need.parts];
+    if (isUsable(need))
+      return riskOf('zookeeper-degraded', obstaclesOf(best), { detail: marginText(cluster, voting, best.parts) });
+    return as('zookeeper-quorum', need, { title: 'no ZooKeeper quorum', doubt: silenceText(cluster, voting) });
+  },
+  standbys(need, cluster) {
+    const meaning = { title: 'no standby', names: { active: cluster.active?.id }, purpose: toRegainStandby(cluster) };
+    return isUsable(need) ? [] : as('no-standby', need, meaning);
+  },
+  standby(need, cluster, id) {
+    // While no NameNode is active, one that is down counts among the candidates, but it was no second standby.
+    const [other, ...more] = cluster.ofKind('namenode').filter((each) => each.id !== id);
+    return as('no-standby', need, {
+      condition: more.length > 0 ? 'standby-lost' : 'no-standby',
+      names: { active: other?.id },
+    });
+  },
+  healthy(need) {
+    const isSpecific = need.obstacles.some(({ condition }) => condition !== undefined);
+    return as('standby-unhealthy', need, {
+      detail: isSpecific ? conditionOf(CONDITIONS['standby-unhealthy']).consequence : undefined,
+    });
+  },
+  controller: (need) => as('standby-zkfc', need, { condition: orSlow(need) }),
+  session: (need, cluster) => sessionConcerns('standby-zkfc', need, cluster),
+  promotable: (need) => as('standby-unreachable', need),
+  recognized: (need) => as('breadcrumb-mismatch', need),
+  fenced(need, cluster) {
+    const [zkfc, target] = need.roles;
+    const condition = problemsBehind(need).findLast((each) => each.condition)?.condition;
+    const purpose = (cause: Cause): string | undefined => toAvoidFencing(cluster, cause);
+    return isUsable(need) ? [] : as('fencing', need, { title: `${zkfc} cannot fence ${target}`, condition, purpose });
+  },
+  resolving: (need) => as('journal-unresolved', need),
+  journalOf: journalConcerns,
+  recovering: (need, { isWatched }, id) =>
+    as('journal-quorum', need, isWatched ? {} : { title: `${id} cannot recover the edit log` }),
+  current: (need) =>
+    as('edits-gap', need, { blocksWrites: need.obstacles.some(({ condition }) => condition === ERASED_EDITS) }),
+  storage: (need) => as('standby-storage', need, { condition: orSlow(need) ?? 'name-directory-failed' }),
+  outOfSafeMode: (need) => as('standby-safe-mode', need),
+  answering: (need) => as('standby-unreachable', need, { condition: orSlow(need) }),
+  blocks: dataNodeConcerns,
+  supplied: dataNodeConcerns,
+  outlasts(need, _, id) {
+    const summary = `${need.roles[1]} may win the election and fail, and ${id} may be unable to fence it`;
+    return need.level === 'unknown' ? as('fencing', need, { summary }) : [];
+  },
+  fairTurn(need, { world }, id) {
+    if (isUsable(need)) return [];
+    if (id === world.winner?.id) return as('standby-zkfc', need, { title: `${id} keeps the lock and cannot serve` });
+    return as('no-standby', need, { summary: `${id} may win the election and then not serve` });
+  },
+};
+
+export interface TakeoverConcern extends Concern {
+  /** The requirement that its NameNode is a standby, if that has failed and this is another one. */
+  readonly absence: Need | undefined;
+}
+
+/** The concerns for all parts of the tree that have a meaning. */
+export function takeoverConcerns(cluster: Cluster, takeover: Need): readonly TakeoverConcern[] {
+  const partsOf = (need: Need, id: string): readonly (readonly [Need, string])[] => {
+    const owner = need.name === 'candidate' || need.name === 'fairTurn' ? (need.roles[0] ?? id) : id;
+    return Object.hasOwn(MEANINGS, need.name) ? [[need, owner]] : need.parts.flatMap((part) => partsOf(part, owner));
+  };
+  const found = Map.groupBy(partsOf(takeover, ''), ([{ name }]) => name);
+  return Object.entries(MEANINGS).flatMap(([name, interpret]) =>
+    (found.get(name) ?? []).flatMap(([need, id]) => {
+      const nameNode = cluster.role(id);
+      const standby =
+        nameNode && name !== 'standby' && name !== 'fairTurn' ? cluster.needs.standby(nameNode) : undefined;
+      const zkfc = nameNode && cluster.zkfcOf(nameNode)?.id;
+      const names = nameNode && { standby: id, namenode: id, zkfc, host: cluster.world.former?.host };
+      return interpret(need, cluster, id)
+        .filter((concern) => concern.need.level !== undefined)
+        .map((concern) => ({
+          ...concern,
+          isOfTakeover: true,
+          names: { ...names, ...concern.names },
+          absence: standby?.level === undefined ? undefined : standby,
+        }));
+    }),
+  );
+}
