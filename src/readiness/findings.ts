@@ -37,7 +37,7 @@ function namesCauses({ concern, problems }: Judgement, roots: readonly Cause[], 
   const isNamed = (cause: Cause): boolean =>
     cause.type === 'fault'
       ? roots.length <= roles.length && problems.every(({ why }) => why === undefined)
-      : problems.some(({ causes }) => causes.some((each) => causeKey(each) === causeKey(cause)));
+      : cause.type !== 'host' && problems.some(({ causes }) => causes.map(causeKey).includes(causeKey(cause)));
   return concern.id !== 'no-active' && roots.every(isNamed);
 }
 

@@ -41,6 +41,18 @@ export function quorumCondition(need: Need): ConditionRef {
   return first?.condition ?? (isPaused ? 'journal-quorum-lost/timeout' : 'journal-quorum-lost');
 }
 
+/** The JournalNodes that are impaired, or that a NameNode which still has a majority cannot use. */
+export function journalRisks(cluster: Cluster): readonly Concern[] {
+  const { needs, active, standbys } = cluster;
+  const voters = journalNodesOf(cluster);
+  const ofActive = active === undefined || hasFailed(needs.journalOf(active)) ? [] : [needs.journalOf(active)];
+  const uses = [needs.journal(), ...ofActive, ...standbys.map((each) => needs.journalOf(each)).filter(isUsable)];
+  const behind = active === undefined ? [] : voters.flatMap((node) => lagProblems(active, node));
+  const problems = [...uses.flatMap(obstaclesOf), ...behind];
+  const isWorking = ({ id }: RoleState): boolean => problems.every((each) => each.role !== id || isUsable(each));
+  return riskOf('journal-degraded', problems, { detail: marginText(cluster, { voters }, isWorking) });
+}
+
 /** The problems of the active's use of the JournalNodes, as long as a majority of them works. */
 export function commitConcerns(cluster: Cluster, active: RoleState): readonly Concern[] {
   const nodes = journalNodesOf(cluster, active);
@@ -57,12 +69,9 @@ export function commitConcerns(cluster: Cluster, active: RoleState): readonly Co
   };
   const need = quorum('commits', [active], nodes, accepts, (counts) => isQuorum({ voters: nodes }, counts));
   if (hasFailed(need)) return [rejection(cluster, active, need, stale.length > 0)];
-  const margin = { detail: marginText(cluster, { voters: nodes }, need.parts) };
-  // The requirements of a takeover report the problems of the JournalNodes themselves.
-  const links = reached.flatMap(({ parts }) => parts.slice(1).flatMap(obstaclesOf));
+  const margin = { detail: marginText(cluster, { voters: nodes }, (node) => isUsable(accepts(node))) };
   const unread = nodes.filter(({ formatted, inSync }) => formatted === true && inSync === undefined);
   return [
-    ...riskOf('journal-degraded', [...links, ...behind], margin),
     ...riskOf('journal-out-of-sync', stale, margin),
     ...concernOf(
       'journal-out-of-sync',

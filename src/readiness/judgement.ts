@@ -50,9 +50,19 @@ function statedOf({ needs, roles }: Cluster, need: Need, plan: readonly Cause[])
   return hasFailed(need) && !plan.every(isWait) && lasting.length > 0 ? lasting : distinct;
 }
 
-export function judge(cluster: Cluster, planner: Planner, concern: Concern): Judgement {
+/** If `decisive` has any of its causes, the others are left out: their repair would not change the verdict. */
+export function judge(
+  cluster: Cluster,
+  planner: Planner,
+  concern: Concern,
+  decisive: readonly Cause[] = [],
+): Judgement {
   const { need, limit, repair, purpose } = concern;
-  const { causes, plan } = planner.plan(need, need.level);
+  const whole = planner.plan(need, need.level);
+  const counts = (cause: Cause): boolean =>
+    decisive.includes(cause) || !whole.causes.some((it) => decisive.includes(it));
+  const causes = whole.causes.filter(counts);
+  const plan = whole.plan.some(counts) ? whole.plan.filter(counts) : causes;
   const step = repair ?? planner.stepOf(plan, causes, purpose);
   const standing = limit === 'unchecked' ? limit : STANDING_OF[needOf(concern)[0]?.level ?? 'degraded'];
   return { concern, standing, problems: statedOf(cluster, need, plan), causes, plan, step };
@@ -63,12 +73,14 @@ export function judge(cluster: Cluster, planner: Planner, concern: Concern): Jud
  * it costs redundancy. Of a NameNode that is no standby, only what would decide it after its return is reported.
  */
 export function judgeTakeover(cluster: Cluster, planner: Planner, takeover: Need): readonly Judgement[] {
-  const blocking = planner.plan(takeover, 'failed').causes;
+  const { causes: blocking, plan } = planner.plan(takeover, 'failed');
   const doubtful = planner.plan(takeover, 'unknown').causes.filter((cause) => !blocking.includes(cause));
   return takeoverConcerns(cluster, takeover).flatMap((concern): Judgement | readonly Judgement[] => {
-    const own = judge(cluster, planner, concern);
+    const own = judge(cluster, planner, concern, hasFailed(concern.need) ? blocking : []);
     const known = concern.absence && planner.plan(concern.absence, concern.absence.level).causes;
-    const decisive = own.standing === 'not-ready' ? blocking : own.standing === 'unknown' && !known ? doubtful : [];
+    // Beside a standby, a NameNode that is none decides only if its return is the plan.
+    const failed = concern.need.name === 'standby' ? plan : blocking;
+    const decisive = own.standing === 'not-ready' ? failed : own.standing === 'unknown' && !known ? doubtful : [];
     if (own.causes.some((cause) => decisive.includes(cause) && !known?.includes(cause))) return own;
     if (known !== undefined || concern.need.name === 'fairTurn' || concern.need.name === 'outlasts') return [];
     return { ...own, standing: own.problems.some(({ role }) => role !== '') ? 'at-risk' : 'unchecked' };

@@ -5,7 +5,7 @@ import { obstaclesOf } from '../takeover/tree.js';
 import type { Cluster } from './cluster.js';
 import { CONDITIONS } from './conditions.js';
 import { journalNodesOf } from './journal-lists.js';
-import { ERASED_EDITS, quorumCondition } from './journal.js';
+import { ERASED_EDITS, journalRisks, quorumCondition } from './journal.js';
 import {
   hasFailed,
   isUsable,
@@ -38,11 +38,9 @@ const toRegainStandby =
 export const toAvoidFencing = ({ world: { former } }: Cluster, { roles }: Cause): string | undefined =>
   former && roles.includes(former.id) ? `, so that ${former.id} needs no fencing` : undefined;
 
-function journalConcerns(need: Need, cluster: Cluster, id?: string): readonly Concern[] {
-  const voting = { voters: journalNodesOf(cluster, cluster.role(id)) };
-  if (isUsable(need))
-    return riskOf('journal-degraded', obstaclesOf(need), { detail: marginText(cluster, voting, need.parts) });
-  const meaning = { doubt: silenceText(cluster, voting), condition: quorumCondition(need) };
+function lostJournal(need: Need, cluster: Cluster, id?: string): readonly Concern[] {
+  const voters = journalNodesOf(cluster, cluster.role(id));
+  const meaning = { doubt: silenceText(cluster, { voters }), condition: quorumCondition(need) };
   if (id !== undefined) return as('journal-quorum', need, { ...meaning, title: `no JournalNode quorum for ${id}` });
   const names = { namenode: cluster.active?.id };
   return as('journal-quorum', need, { ...meaning, title: 'no JournalNode quorum', names, blocksWrites: true });
@@ -70,11 +68,11 @@ function dataNodeConcerns(need: Need, { active, needs, isWatched }: Cluster, id:
 /** In the order of the findings. */
 const MEANINGS: Readonly<Record<string, Interpretation>> = {
   // A NameNode that is started before the JournalNodes have a quorum aborts again, so they come first.
-  journal: (need, cluster) => journalConcerns(need, cluster),
+  journal: (need, cluster) => (isUsable(need) ? journalRisks(cluster) : lostJournal(need, cluster)),
   ensemble(need, cluster) {
     const [{ voting }, [best = need]] = [cluster.world.ensemble, need.parts];
-    if (isUsable(need))
-      return riskOf('zookeeper-degraded', obstaclesOf(best), { detail: marginText(cluster, voting, best.parts) });
+    const detail = marginText(cluster, voting, ({ id }) => best.parts.some((it) => it.roles[0] === id && isUsable(it)));
+    if (isUsable(need)) return riskOf('zookeeper-degraded', obstaclesOf(best), { detail });
     return as('zookeeper-quorum', need, { title: 'no ZooKeeper quorum', doubt: silenceText(cluster, voting) });
   },
   standbys(need, cluster) {
@@ -106,7 +104,7 @@ const MEANINGS: Readonly<Record<string, Interpretation>> = {
     return isUsable(need) ? [] : as('fencing', need, { title: `${zkfc} cannot fence ${target}`, condition, purpose });
   },
   resolving: (need) => as('journal-unresolved', need),
-  journalOf: journalConcerns,
+  journalOf: (need, cluster, id) => (isUsable(need) ? [] : lostJournal(need, cluster, id)),
   recovering: (need, { isWatched }, id) =>
     as('journal-quorum', need, isWatched ? {} : { title: `${id} cannot recover the edit log` }),
   current: (need) =>

@@ -31,7 +31,12 @@ export class Planner {
 
   /** The root causes of a requirement, and the cheapest set of them whose repair leaves it better than `level`. */
   plan(need: Need, level: Level | undefined): { readonly causes: readonly Cause[]; readonly plan: readonly Cause[] } {
-    const sets = repairSets(need, level, this.identify);
+    const all = repairSets(need, level, this.identify);
+    // What ends by itself, or has only followed from another cause, does not make a set larger.
+    const roots = all.map((set) => set.filter(({ isEffect, repair }) => !isEffect && repair.kind !== 'wait'));
+    const isNeedless = (own: readonly Cause[]): boolean =>
+      roots.some((other) => other.length < own.length && other.every((cause) => own.includes(cause)));
+    const sets = all.filter((_, index) => !isNeedless(roots[index] ?? []));
     const roles = START_ORDER.flatMap((kind) => this.#cluster.ofKind(kind).map(({ id }) => id));
     const rank = ({ type, roles: [id = ''] }: Cause): number => (type === 'state' ? roles.length : roles.indexOf(id));
     const plan = cheapestOf(sets.map((set) => set.toSorted((a, b) => rank(a) - rank(b))));

@@ -87,7 +87,9 @@ export function problemOf(
 ): Problems {
   const problem = { level, phrase, role, evidence: [evidence].flat().filter(Boolean) };
   if (!('kind' in cause)) return [{ ...problem, causes: cause }];
-  const own: Cause = { type: 'state', target: statementKey(problem), phrase, role, roles: [role], repair: cause };
+  // A setting is one cause, however many roles run with it.
+  const target = cause.kind === 'advise' && cause.remedyOf ? phrase : statementKey(problem);
+  const own: Cause = { type: 'state', target, phrase, role, roles: [role], repair: cause };
   return [{ ...problem, causes: [own], condition: cause.remedyOf }];
 }
 

@@ -3,7 +3,6 @@ import { isQuorum, quorumLength, type Voting } from '../base/quorum.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
 import type { Cluster } from './cluster.js';
-import { isUsable, type Need } from './problem.js';
 
 /** How many JournalNodes are a quorum. */
 export const majorityOf = (voters: readonly RoleState[]): number => quorumLength({ voters });
@@ -27,10 +26,14 @@ export function silenceText({ isWatched }: Cluster, voting: Voting<RoleState>): 
     : `too few ${membersText(voters)} answer for a quorum`;
 }
 
-/** How many more failures a working quorum survives, if it lacks a member. `members` has one part per voter. */
-export function marginText({ active }: Cluster, voting: Voting<RoleState>, members: readonly Need[]): string {
+/** How many more failures a working quorum survives, if it lacks a member. */
+export function marginText(
+  { active }: Cluster,
+  voting: Voting<RoleState>,
+  works: (voter: RoleState) => boolean,
+): string {
   const { voters, groups } = voting;
-  const usable = voters.filter((_, index) => members.slice(index, index + 1).every(isUsable));
+  const usable = voters.filter(works);
   if (usable.length === voters.length) return '';
   const kind = membersText(voters);
   const enough = groups === undefined ? `${quorumLength(voting)} are needed` : 'their weights make a quorum';

@@ -49,7 +49,9 @@ export function worldOf(cluster: Cluster): ObservedWorld {
       effective: (zkfc, target, method) => attempts(zkfc, target)[method] ?? [],
     },
     isAutomatic: map.automaticFailover,
-    successors: others.filter((each) => !hasStandby || !isObserver(each)),
+    successors: others
+      .filter((each) => !hasStandby || !isObserver(each))
+      .toSorted((a, b) => Number(b.answers) - Number(a.answers)),
     contenders,
     winner: contenders.find(({ id }) => actives.length === 0 && id === service.lockHolder?.id),
     former,

@@ -22,6 +22,9 @@ const TRIALS = [
 
 const subsetsOf = (items) => items.reduce((all, item) => all.flatMap((some) => [[...some, item], some]), [[]]);
 
+/** A copy of the case has taken another course than the original, so it shows nothing about that. */
+class NotComparableError extends Error {}
+
 async function inCopy(seed, work, options = {}) {
   const cluster = await openCase(seed, options);
   try {
@@ -111,7 +114,8 @@ function experiment(
     // With a working fence from the start, the promotion may be over already. One that aborted has a new epoch too.
     const hasFailed = roles.some(({ kind, id, exit }) => kind === 'namenode' && exit && !exited.includes(id));
     if (finding.id === 'no-active' && writerEpochOf(roles) > epoch && !hasFailed) return undefined;
-    if (roles.some(({ id, exit }) => exit?.condition === 'edits-gap' && pastGap.includes(id))) return undefined;
+    if (roles.some(({ id, exit }) => exit?.condition === 'edits-gap' && pastGap.includes(id)))
+      throw new NotComparableError();
     await repair(cluster, [...given, ...repaired]);
     const running = roles.filter(({ state }) => state === 'running').map(({ id }) => id);
     const paused = roles.filter(({ state }) => state === 'paused').map(({ id }) => id);
@@ -181,7 +185,7 @@ async function judgeCauses(claim) {
 }
 
 async function judgeWait(cluster, { next, findings }) {
-  const awaited = findings.find(({ nextStep }) => nextStep === next.nextStep);
+  const awaited = findings.find(({ nextStep, transient }) => transient && nextStep === next.nextStep);
   const last = await unless(cluster, awaited ? lacks(awaited) : (now) => now.next?.nextStep !== next.nextStep);
   return last ? [`after waiting: ${last}`] : [];
 }
@@ -218,6 +222,17 @@ function latenciesInDoubt({ arena }, { unverified }, named) {
     .map(({ id }) => ({ type: 'fault', target: id }));
 }
 
+/** A step that starts, resumes or heals something repairs at least one cause that the headline names, if it has any. */
+function strayStep(next, named, { roles }) {
+  const [verb, ...targets] = next?.command?.split(' ') ?? [];
+  if (!['start', 'resume', 'heal'].includes(verb) || targets.length === 0 || named.length === 0) return [];
+  // The repair of storage or of a state is prepared by other steps, which say so.
+  if (/, (so that|because) | before /.test(next.nextStep)) return [];
+  const hosts = roles.flatMap(({ id, host }) => (targets.includes(id) ? host : []));
+  const isAddressed = named.some(({ target }) => [...targets, ...hosts].includes(target));
+  return isAddressed ? [] : [`the step does not address the headline: ${next.command}`];
+}
+
 /** `judged` lists the rules that applied to this case. */
 export function causeTrial(seed) {
   return inCopy(seed, async (cluster, now) => {
@@ -225,9 +240,12 @@ export function causeTrial(seed) {
     const group = groupFindings(findings).find(({ severity }) => severity === verdict);
     const [finding] = group?.findings ?? [];
     const result = { seed, done: cluster.done, line: readinessLine(now, Infinity), next, judged: [], errors: [] };
-    const judge = (rule, errors) => {
-      result.judged.push(rule);
-      result.errors.push(...errors);
+    const judge = async (rule, trial) => {
+      const errors = await trial.catch((error) =>
+        error instanceof NotComparableError ? undefined : Promise.reject(error),
+      );
+      result.judged.push(errors === undefined ? `${rule}: not judged` : rule);
+      result.errors.push(...(errors ?? []));
     };
     // No experiment can repair a cause that needs a decision.
     const isNamed = (cause) =>
@@ -241,11 +259,12 @@ export function causeTrial(seed) {
         ({ type, target }) => /down|paused|host/.test(type) && !group.summary.includes(target),
       );
       result.errors.push(...omitted.map(({ summary }) => `the headline omits: ${summary}`));
+      await judge('step', Promise.resolve(strayStep(next, named, now)));
       if (finding.id === 'no-active' && group.summary === finding.impact) result.errors.push('no cause is named');
       else if (named.length > 0 || finding.id === 'no-active')
-        judge(
+        await judge(
           'causes',
-          await judgeCauses({
+          judgeCauses({
             seed,
             finding,
             named,
@@ -260,8 +279,8 @@ export function causeTrial(seed) {
           }),
         );
     }
-    if (next?.nextStep.startsWith('Wait')) judge('wait', await judgeWait(cluster, now));
-    if (hasOneFault(seed) && next !== undefined) judge('one step', await judgeOneStep(cluster));
+    if (next?.nextStep.startsWith('Wait')) await judge('wait', judgeWait(cluster, now));
+    if (hasOneFault(seed) && next !== undefined) await judge('one step', judgeOneStep(cluster));
     return result;
   });
 }
