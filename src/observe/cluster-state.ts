@@ -60,6 +60,11 @@ export interface StoredData {
   readonly hasAllEdits?: boolean;
   /** NameNode: the JournalNodes that have the only copy of a transaction after its image. */
   readonly soleHolders?: readonly string[];
+  /**
+   * NameNode, if no JournalNode has its namespace: its own edits end before `txid`, or have an open segment that does
+   * not. `isComplete` means that they continue its newest image without a gap.
+   */
+  readonly localEdits?: { readonly txid: string; readonly isComplete: boolean };
   /** JournalNode, after an abort of a NameNode: the end of the newest segment on any of them, if it is finalized. */
   readonly lastTxid?: string;
   /** ZooKeeper server: it has no snapshot and no transaction log. */

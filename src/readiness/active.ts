@@ -11,12 +11,13 @@ import { CLIENTS, dueToDisk, holdProblems, linkProblems, restartStep } from './i
 import { commitConcerns } from './journal.js';
 import { sessionConcerns, toAvoidFencing } from './meanings.js';
 import {
+  CLUSTER,
   concernOf,
   hasFailed,
-  having,
   isUsable,
   problemOf,
   problemsBehind,
+  riskOf,
   statementsText,
   unverified,
 } from './problem.js';
@@ -54,24 +55,23 @@ function supersededProblems(cluster: Cluster, active: RoleState): Problems {
   const nodes = cluster.ofKind('journalnode');
   const newer = nodes.filter(({ promisedEpoch = '0' }) => BigInt(promisedEpoch) > BigInt(grantedEpoch));
   if (newer.length < majorityOf(nodes)) return [];
-  const evidence = `${id} has epoch ${grantedEpoch}, and ${idsOf(newer)} have promised a newer one. Its reads can be stale.`;
+  const evidence = [
+    `${id} has epoch ${grantedEpoch}, and ${idsOf(newer)} have promised a newer one.`,
+    'Its reads can be stale.',
+  ];
   const repair = restartStep(cluster, [active], `Restart ${id}.`);
-  return having(problemOf(active, 'failed', '{} {has|have} an outdated epoch', evidence, repair), {
+  return problemOf(active, 'failed', '{} {has|have} an outdated epoch', evidence, repair, {
     condition: 'epoch-fenced',
   });
 }
 
 /** With JournalNodes, only the NameNode that opened the newest segment can still commit an edit. */
-function staleActivesRepair(cluster: Cluster): Repair | undefined {
-  const segments = cluster.actives.flatMap(({ openSegment }) => (openSegment ? BigInt(openSegment.firstTxid) : []));
-  if (cluster.isWatched || segments.length < cluster.actives.length) return undefined;
-  const stale = cluster.actives.filter((_, index) => segments.some((first) => first > (segments[index] ?? 0n)));
-  if (stale.length === 0) return undefined;
-  return restartStep(cluster, stale, `Restart ${idsOf(stale)}, which the JournalNodes no longer accept as the writer.`);
-}
-
 function twoActives(cluster: Cluster): readonly Concern[] {
-  const repair = staleActivesRepair(cluster) ?? advise('two-actives');
+  const segments = cluster.actives.flatMap(({ openSegment }) => (openSegment ? BigInt(openSegment.firstTxid) : []));
+  const isKnown = !cluster.isWatched && segments.length === cluster.actives.length;
+  const stale = cluster.actives.filter((_, at) => isKnown && segments.some((first) => first > (segments[at] ?? 0n)));
+  const sentence = `Restart ${idsOf(stale)}, which the JournalNodes no longer accept as the writer.`;
+  const repair = stale.length > 0 ? restartStep(cluster, stale, sentence) : advise('two-actives');
   const problems = cluster.actives.flatMap((each) =>
     problemOf(each, 'failed', '{} {is|are} active at the same time', `${each.id} reports the state active.`, repair),
   );
@@ -88,7 +88,7 @@ function promotionProblems(cluster: Cluster): Problems {
     successor && cluster.haadmin(`-transitionToActive${force} ${shellWord(cluster.configuredId(successor))}`);
   const repair =
     cluster.isWatched || !successor ? advise('no-active/manual') : act(`Promote ${successor.id}.`, command);
-  return problemOf({ id: '' }, 'failed', 'failover is manual', '', { ...repair, kind: 'promote' });
+  return problemOf(CLUSTER, 'failed', 'failover is manual', '', { ...repair, kind: 'promote' });
 }
 
 /** Its causes are those that keep every NameNode from becoming active. What they need only afterwards is none. */
@@ -124,7 +124,7 @@ function noActive(cluster: Cluster): readonly Concern[] {
   // The ZKFC of a NameNode that runs but cannot be reached may keep the lock indefinitely.
   const awaited = service.electionUnreadable ? silent[0] : holder?.state === 'running' ? holder : undefined;
   const wait = waitForElection(cluster, cluster.standbys[0], 'for the failover');
-  const pending = problemOf({ id: '' }, 'failed', 'a promotion is pending', '', wait);
+  const pending = problemOf(CLUSTER, 'failed', 'a promotion is pending', '', wait);
   const lost = absenceOf(awaited ?? world.former);
   const doubt = holderDoubt(cluster, holder, awaited);
   const limit = doubt.length > 0 ? 'degraded' : undefined;
@@ -133,22 +133,14 @@ function noActive(cluster: Cluster): readonly Concern[] {
 }
 
 /** Nothing is known to prevent a takeover from a NameNode that does not answer, but it may not be needed either. */
-function holderDoubt(
-  cluster: Cluster,
-  holder: RoleState | undefined,
-  awaited: RoleState | undefined,
-): readonly Concern[] {
+function holderDoubt(cluster: Cluster, holder?: RoleState, awaited?: RoleState): readonly Concern[] {
   // Whether its ZKFC gives up the lock shows only once ZooKeeper has elected a leader.
   if (awaited !== undefined && cluster.service.electionUnreadable !== undefined && !hasLeader(cluster))
-    return unverified('lock-mismatch', 'unknown', `${awaited.id} does not answer, and the lock could not be read`);
+    return unverified('lock-mismatch', `${awaited.id} does not answer, and the lock could not be read`);
   const isPaused = holder?.state === 'paused';
   if (holder === undefined || (!isPaused && linkProblems(cluster, CLIENTS, holder).every(isUsable))) return [];
   // What it has written cannot be checked.
-  return unverified(
-    'edits-gap',
-    'unknown',
-    `${holder.id} holds the lock but is ${isPaused ? 'paused' : 'unreachable'}`,
-  );
+  return unverified('edits-gap', `${holder.id} holds the lock but is ${isPaused ? 'paused' : 'unreachable'}`);
 }
 
 /** The lock can be read only through a leader that has a quorum. */
@@ -172,21 +164,19 @@ function lockConcerns(cluster: Cluster, active: RoleState): readonly Concern[] {
   // A ZKFC leaves the election if its NameNode is active without the lock, so a hidden lock is the active's.
   const isHidden = cluster.isWatched && electionUnreadable?.closed === true;
   if (electionUnreadable !== undefined && !isHidden)
-    return unverified('lock-mismatch', 'unknown', `the lock could not be read (${electionUnreadable.why})`);
+    return unverified('lock-mismatch', `the lock could not be read (${electionUnreadable.why})`);
   const [release, zkfc] = [cluster.needs.release(active), cluster.zkfcOf(active)];
   if (isHidden ? isLockHeld === false : lockHolder?.id !== active.id) {
     const evidence = lockHolder === undefined ? 'The lock is free.' : `The ZKFC of ${lockHolder.id} holds the lock.`;
     const settling = lostElection(cluster) ?? waitForElection(cluster, active, 'for the election to settle');
-    const problems = problemOf(active, 'degraded', '{} {is|are} active without the lock', evidence, settling);
-    const concerns = concernOf('lock-mismatch', having(problems, { requires: release }), {
-      condition: 'lock-mismatch',
-    });
+    const phrase = '{} {is|are} active without the lock';
+    const concerns = riskOf(
+      'lock-mismatch',
+      problemOf(active, 'failed', phrase, evidence, settling, { requires: release }),
+    );
     if (lockHolder === undefined || lockHolder.id !== breadcrumb) return concerns;
     // Its outcome also depends on faults that have ended since it began.
-    return [
-      ...concerns,
-      ...unverified('lock-mismatch', 'unknown', `the promotion of ${lockHolder.id} has already begun`),
-    ];
+    return [...concerns, ...unverified('lock-mismatch', `the promotion of ${lockHolder.id} has already begun`)];
   }
   const isUnknown = release.level === 'unknown' && (cluster.isWatched || isUnreported(zkfc));
   const names = { active: active.id, zkfc: zkfc?.id };
@@ -207,7 +197,7 @@ function checkpointConcerns(cluster: Cluster, active: RoleState): readonly Conce
   const { checkpoint } = active;
   const config = active.config?.namenode;
   if (checkpoint === undefined || config === undefined)
-    return unverified('checkpoint-overdue', 'unknown', `the checkpoints of ${active.id} could not be read`);
+    return unverified('checkpoint-overdue', `the checkpoints of ${active.id} could not be read`);
   const nameNodes = cluster.ofKind('namenode');
   const broken = nameNodes.flatMap((each) => {
     if (!each.failedDirectories?.length) return [];

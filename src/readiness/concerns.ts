@@ -9,18 +9,8 @@ import { fencingRisks } from './fencing.js';
 import { journalNodesOf } from './journal-lists.js';
 import { kerberosConcerns } from './kerberos.js';
 import { labFileConcerns } from './lab-files.js';
-import {
-  concernOf,
-  doubtOf,
-  hasFailed,
-  isUsable,
-  problemOf,
-  unverified,
-  type Concern,
-  type Meaning,
-  type Need,
-} from './problem.js';
-import type { FindingId } from './readiness.js';
+import { CLUSTER, concernOf, doubtOf, hasFailed, isUsable, problemOf, unchecked, unverified } from './problem.js';
+import type { Concern, Need, Problems } from './problem.js';
 import { act, advise, type Repair } from './repair.js';
 import { isObserver, lagConcerns, observerConcerns } from './standby.js';
 import { storageConcerns } from './storage.js';
@@ -35,24 +25,8 @@ export interface ServiceConcerns {
   readonly takeover?: Need;
 }
 
-const ofCluster = (
-  id: FindingId,
-  phrase: string,
-  evidence: string,
-  repair: Repair,
-  more: Meaning = {},
-): readonly Concern[] => concernOf(id, problemOf({ id: '' }, 'failed', phrase, evidence, repair), { repair, ...more });
-
-const stopped = (): readonly Concern[] =>
-  ofCluster('no-active', 'the cluster is not running', 'Every process is down.', advise('no-active/stopped', 'up'), {
-    blocksWrites: true,
-  });
-
-function unreachable(): readonly Concern[] {
-  const evidence = 'Every connection from this machine was refused, or had no route.';
-  const meaning = { names: { namenode: 'any NameNode' }, blocksWrites: true };
-  return ofCluster('no-active', 'no daemon accepts connections', evidence, advise('namenode-unreachable'), meaning);
-}
+const failure = (phrase: string, evidence: string, repair: Repair): Problems =>
+  problemOf(CLUSTER, 'failed', phrase, evidence, repair);
 
 /** The one finding that makes all others pointless, if there is one. */
 function overridingConcerns(cluster: Cluster, { undiscovered }: ClusterState): readonly Concern[] {
@@ -61,15 +35,21 @@ function overridingConcerns(cluster: Cluster, { undiscovered }: ClusterState): r
   if (undiscovered !== undefined) return concernOf('no-active', doubtOf(undiscovered, other));
   const { length } = cluster.ofKind('namenode');
   const isStopped = cluster.roles.every(({ state }) => state === 'stopped' || state === 'dead');
-  if (isStopped && cluster.isWatched) return unreachable();
-  if (cluster.isByHand && length === 0) return stopped();
+  if (isStopped && cluster.isWatched) {
+    const evidence = 'Every connection from this machine was refused, or had no route.';
+    const problems = failure('no daemon accepts connections', evidence, advise('namenode-unreachable'));
+    return concernOf('no-active', problems, { names: { namenode: 'any NameNode' }, blocksWrites: true });
+  }
   // `up` formats a new lab, but does not repair one.
   const isNew = cluster.roles.every(({ stored }) => stored?.namespaceId === undefined);
   const startsWhole = isNew ? !cluster.isByHand : storageConcerns(cluster).length === 0;
-  if (isStopped && cluster.faults.length === 0 && startsWhole) return stopped();
+  if ((cluster.isByHand && length === 0) || (isStopped && cluster.faults.length === 0 && startsWhole)) {
+    const problems = failure('the cluster is not running', 'Every process is down.', advise('no-active/stopped', 'up'));
+    return concernOf('no-active', problems, { blocksWrites: true });
+  }
   if (length > 1 || cluster.active === undefined) return [];
   const repair = advise('no-standby/not-configured');
-  return ofCluster('no-standby', 'no standby is configured', 'The configuration has one NameNode.', repair);
+  return concernOf('no-standby', failure('no standby is configured', 'The configuration has one NameNode.', repair));
 }
 
 /** The standbys that are closest to a takeover, and have no known obstacle. */
@@ -115,21 +95,17 @@ function missingEvidence(cluster: Cluster): readonly Concern[] {
   const none = isWatched
     ? 'no JournalNode is known from dfs.namenode.shared.edits.dir'
     : 'the shared edits are not on JournalNodes';
-  const isUnread = ({ txid }: { txid?: string }): boolean =>
-    isWatched && txid !== undefined && BigInt(txid) + 1n < BigInt(active?.openSegment?.firstTxid ?? 0);
+  const open = BigInt(active?.openSegment?.firstTxid ?? 0);
+  const behind = standbys.filter(({ txid }) => isWatched && txid !== undefined && BigInt(txid) + 1n < open);
   const hasServers = !world.isAutomatic || world.voters.length > 0 || world.ensemble.isFollowed;
   const hasDataNodes = world.dataNodes.length > 0 || hasCountedDataNodes(cluster);
   return [
     ...(journalNodesOf(cluster).length === 0
-      ? unverified('journal-quorum', 'unknown', none)
-      : unverified('edits-gap', 'unchecked', 'whether the stored edits can be read and applied')),
-    ...standbys
-      .filter(isUnread)
-      .flatMap(({ id }) =>
-        unverified('edits-gap', 'unchecked', `whether the JournalNodes have all edits that ${id} needs`),
-      ),
-    ...(hasServers ? [] : unverified('zookeeper-quorum', 'unknown', 'no ZooKeeper server is observed')),
-    ...(hasDataNodes ? [] : unverified('no-datanode', 'unchecked', 'block storage: no DataNode is observed')),
+      ? unverified('journal-quorum', none)
+      : unchecked('edits-gap', 'whether the stored edits can be read and applied')),
+    ...behind.flatMap(({ id }) => unchecked('edits-gap', `whether the JournalNodes have all edits that ${id} needs`)),
+    ...(hasServers ? [] : unverified('zookeeper-quorum', 'no ZooKeeper server is observed')),
+    ...(hasDataNodes ? [] : unchecked('no-datanode', 'block storage: no DataNode is observed')),
   ];
 }
 
@@ -139,12 +115,15 @@ function modeConcerns(cluster: Cluster): readonly Concern[] {
   const modes = cluster.isWatched
     ? cluster.ofKind('namenode').flatMap((each) => each.automaticFailover ?? [])
     : [automaticFailover];
-  const evidence = 'dfs.ha.automatic-failover.enabled is false.';
+  const [evidence, repair] = ['dfs.ha.automatic-failover.enabled is false.', advise('automatic-failover-off')];
   if (modes.length > 0 && !modes.includes(true))
-    return ofCluster('manual-failover', 'failover is manual', evidence, advise('automatic-failover-off'));
+    return concernOf('manual-failover', failure('failover is manual', evidence, repair), {
+      repair,
+      condition: repair.remedyOf,
+    });
   if (automaticFailover && !modes.includes(false)) return [];
   const summary = modes.includes(false)
     ? 'the NameNodes disagree on dfs.ha.automatic-failover.enabled'
     : 'ZooKeeper and the ZKFCs were not read: these files do not enable automatic failover';
-  return unverified('manual-failover', 'unknown', summary);
+  return unverified('manual-failover', summary);
 }

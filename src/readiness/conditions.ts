@@ -1,9 +1,8 @@
-/** The condition of each finding. A rule names another one where its evidence is more specific. */
+/** The findings, which lab/guide/check.md describes, and their conditions. Evidence may show a more specific one. */
 import { CATALOGUE, type ConditionRef } from '../conditions/catalogue.js';
 import type { ConditionTable } from '../conditions/condition.js';
-import type { FindingId } from './readiness.js';
 
-export const CONDITIONS: Readonly<Record<FindingId, ConditionRef>> = {
+export const CONDITIONS = {
   'no-active': 'no-active',
   'two-actives': 'two-actives',
   'active-rejects-writes': 'namenode-unresponsive',
@@ -38,7 +37,7 @@ export const CONDITIONS: Readonly<Record<FindingId, ConditionRef>> = {
   'stale-keytab': 'stale-keytab',
   'settings-differ': 'running-settings-differ',
   'observer-blocks-reads': 'observer-blocks-reads',
-};
+} as const satisfies Readonly<Record<string, ConditionRef>>;
 
 /** A state names its conditions as text, and may come from another release. */
 export function knownCondition(ref: string | undefined): ConditionRef | undefined {

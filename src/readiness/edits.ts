@@ -8,7 +8,7 @@ import { ERASED_EDITS, FIND_EDITS } from './journal.js';
 import { doubtOf, hasFailed, having, isUsable, notObserved, problemOf, problemsBehind } from './problem.js';
 import type { Need, Problems } from './problem.js';
 import { majorityOf } from './quorum.js';
-import { decision, idsOf, isTargeted, waitFor, withPurpose, type Repair } from './repair.js';
+import { decision, idsOf, waitFor, withPurpose, type Repair } from './repair.js';
 import { aheadOf, storageProblems } from './storage.js';
 
 const MISSING = 'edits that {} {needs|need} are missing';
@@ -88,7 +88,7 @@ function retrievalStep(cluster: Cluster, sources: readonly Source[], txid: bigin
     .filter(({ node, need }) => !isUsable(need) && mayHave(node) && storageProblems(cluster, node).length === 0)
     .flatMap(({ node, need }) => {
       const step = firstRepairOf(need) ?? problemsBehind(need)[0]?.causes[0]?.repair;
-      const isKnown = step !== undefined && (step.kind === 'wait' || isTargeted(step.kind));
+      const isKnown = step !== undefined && (step.kind === 'wait' || step.targets !== undefined);
       return isKnown ? withPurpose(step, `, because ${node.id} may have these edits`) : [];
     })[0];
 }

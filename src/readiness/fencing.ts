@@ -10,7 +10,7 @@ import { any } from '../takeover/tree.js';
 import { firstRepairOf, hostCause } from './causes.js';
 import type { Cluster } from './cluster.js';
 import { linkProblems } from './infrastructure.js';
-import { concernOf, doubtOf, having, isUsable, notObserved, problemOf, riskOf, unverified } from './problem.js';
+import { concernOf, doubtOf, having, isUsable, notObserved, problemOf, riskOf, unchecked } from './problem.js';
 import type { Concern, Problems } from './problem.js';
 import { act, advise } from './repair.js';
 
@@ -80,20 +80,21 @@ export function fencingRisks(cluster: Cluster, standby: RoleState, target: RoleS
     names,
     condition: 'fencing-slow',
   });
-  const unchecked = (applies: boolean, summary: string): readonly Concern[] =>
-    applies ? unverified('fencing', 'unchecked', summary) : [];
   const hasScript = methods.slice(0, attempts.length).some(({ type }) => type === 'script');
-  const concerns = [...slow, ...unchecked(hasScript, 'how long the fencing script takes, and that it ends')];
+  const concerns = [
+    ...slow,
+    ...(hasScript ? unchecked('fencing', 'how long the fencing script takes, and that it ends') : []),
+  ];
   if (methods.some((method) => method.type === 'constant' && method.succeeds)) {
     const summary = 'that the shared edits are on JournalNodes: otherwise fencing that does nothing can lose data';
-    return [...concerns, ...unchecked(cluster.ofKind('journalnode').length === 0, summary)];
+    return cluster.ofKind('journalnode').length > 0 ? concerns : [...concerns, ...unchecked('fencing', summary)];
   }
-  const login = unchecked(true, 'the ssh key and login of sshfence');
+  const login = unchecked('fencing', 'the ssh key and login of sshfence');
   // A method with an unknown result, such as a power-off script, is no evidence that fencing fails.
   const rest = methods.flatMap((each) => (each.type === 'ssh' ? [] : methodProblems(cluster, zkfc, target, each)));
   if (rest.some(({ level }) => level === 'unknown')) {
     const summary = `that the fencing script succeeds if ${target.host} is lost, when sshfence cannot`;
-    return [...concerns, ...unverified('fencing-needs-host', 'unchecked', summary), ...login];
+    return [...concerns, ...unchecked('fencing-needs-host', summary), ...login];
   }
   const evidence = `${KEY} has no method that can succeed without the old active's host.`;
   const phrase = `sshfence needs ${target.host} to be up`;

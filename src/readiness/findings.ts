@@ -4,7 +4,7 @@ import { causeKey, rootCauseOf } from './causes.js';
 import { CONDITIONS } from './conditions.js';
 import type { Judgement } from './judgement.js';
 import { distinct, statementsText, type Cause } from './problem.js';
-import type { ReadinessFinding, Reason, Remedy, Unverified } from './readiness.js';
+import type { ReadinessFinding, Reason, Unverified } from './readiness.js';
 
 const VERBS: Readonly<Record<NonNullable<Reason['verb']>, readonly [one: string, several: string]>> = {
   aborted: ['aborted:', 'each aborted:'],
@@ -50,18 +50,18 @@ function otherCausesOf({ causes, plan }: Judgement): readonly Cause[] {
   );
 }
 
-export function findingOf(
-  judgement: Judgement,
-  remedy: Remedy,
-  { nameservice, blocksPromotion }: Pick<ReadinessFinding, 'nameservice' | 'blocksPromotion'>,
-): ReadinessFinding {
-  const { concern, standing, problems, causes, plan, step } = judgement;
+/** `all` are the judgements that become findings. */
+export function findingOf(judgement: Judgement, all: readonly Judgement[]): ReadinessFinding {
+  const { planner, concern, standing, problems, causes, plan, step } = judgement;
+  const { nameservice } = planner.cluster.map;
+  const vacancy = all.find((it) => it.planner === planner && it.concern.id === 'no-active' && it.concern.isOverview);
+  const isBlocker = standing === 'failed' && judgement !== vacancy && causes.some((it) => vacancy?.causes.includes(it));
   const { id, title, names, detail, blocksWrites = false } = concern;
-  const severity = standing === 'not-ready' ? standing : 'at-risk';
+  const severity = standing === 'failed' ? 'not-ready' : 'at-risk';
   const roles = concern.roles ?? distinct(problems.map(({ role }) => role)).filter(Boolean);
   const summary = summaryOf(judgement);
   const roots = causes.filter(isRoot);
-  const others = id === 'no-active' && concern.isOverview ? otherCausesOf(judgement) : [];
+  const others = judgement === vacancy ? otherCausesOf(judgement) : [];
   const isOnlyCause = problems.every(({ phrase }) => roots.some((cause) => cause.phrase === phrase));
   const effect = title ?? (severity === 'not-ready' && (concern.summary || !isOnlyCause) ? summary : undefined);
   const cause = statementsText([...roots, ...others]);
@@ -69,8 +69,7 @@ export function findingOf(
   const ref = concern.condition ?? deciding?.condition ?? CONDITIONS[id];
   const reasons = concern.evidence === undefined ? problems.flatMap(({ why }) => why ?? []) : [];
   const evidence = [...reasonSentences(reasons), ...problems.flatMap((each) => each.evidence)];
-  const condition = conditionOf(ref, { nameservice });
-  const { typed: _typed, edit: _edit, ...own } = remedy;
+  const { typed: _typed, edit: _edit, ...remedy } = planner.remedyOf(step);
   return {
     id,
     severity,
@@ -83,22 +82,22 @@ export function findingOf(
     evidence: concern.evidence ?? distinct(evidence).join(' '),
     ...(reasons.length > 0 && { reasons }),
     consequence: [conditionOf(ref, names).consequence, detail].filter(Boolean).join(' '),
-    condition,
-    ...own,
+    condition: conditionOf(ref, { nameservice }),
+    ...remedy,
     hasFurtherRemedies: !remedy.transient && step.remedyOf === undefined,
     blocksWrites,
     rootCauses: roots.flatMap(rootCauseOf),
     ...(id === 'no-active' && { otherCauses: distinct(others.map((each) => statementsText([each]))) }),
-    ...(blocksPromotion && { blocksPromotion }),
+    ...(isBlocker && { blocksPromotion: true }),
   };
 }
 
-export function unverifiedOf(judgement: Judgement, nameservice: string): Unverified {
-  const { concern, standing, causes } = judgement;
+export function unverifiedOf(judgement: Judgement): Unverified {
+  const { planner, concern, standing, causes } = judgement;
   const rootCauses = causes.filter(isRoot).flatMap(rootCauseOf);
   return {
     id: concern.id,
-    nameservice,
+    nameservice: planner.cluster.map.nameservice,
     summary: summaryOf(judgement),
     decisive: standing === 'unknown',
     ...concern.unseen,

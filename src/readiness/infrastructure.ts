@@ -98,8 +98,8 @@ function downProblems(cluster: Cluster, role: RoleState): Problems {
   const [why, hasDefect] = [reasonOf(role), storageProblems(cluster, role).length > 0];
   const evidence = why ? '' : cluster.isWatched ? `Connections to ${id} fail (${detail}).` : `${id} is not running.`;
   if (!hasDefect && lacksEdits(role)) {
-    const gap = problemOf(role, 'failed', 'edits that {} {needs|need} are missing', evidence, restoreEdits(role));
-    return having(gap, { why, condition: 'edits-gap' });
+    const more = { why, condition: 'edits-gap', isOfProcess: true } as const;
+    return problemOf(role, 'failed', 'edits that {} {needs|need} are missing', evidence, restoreEdits(role), more);
   }
   const need = startNeedOf(cluster, role);
   const [requires, obstacles] = hasFailed(need) ? [need, problemsBehind(need)] : [undefined, []];
@@ -109,7 +109,7 @@ function downProblems(cluster: Cluster, role: RoleState): Problems {
   const lost = state === 'dead' || role.powerless ? lostHost(cluster, host) : undefined;
   const cause = lost ?? { ...startOf(cluster, role), requires, isEffect };
   const facts = [evidence, ...obstacles.flatMap((each) => each.evidence)];
-  return having(problemOf(role, 'failed', '{} {is|are} down', facts, [cause]), { why, requires });
+  return problemOf(role, 'failed', '{} {is|are} down', facts, [cause], { why, requires, isOfProcess: true });
 }
 
 export function processProblems(cluster: Cluster, role: RoleState): Problems {
@@ -118,8 +118,8 @@ export function processProblems(cluster: Cluster, role: RoleState): Problems {
   const held = holdProblems(cluster, role, 'startup');
   if (isDown(role)) return [...downProblems(cluster, role), ...held];
   if (state === 'paused') {
-    const paused = processCause('paused', id);
-    return [...problemOf(role, 'failed', paused.phrase, `${id} is stopped by SIGSTOP.`, [paused]), ...held];
+    const [paused, evidence] = [processCause('paused', id), `${id} is stopped by SIGSTOP.`];
+    return [...problemOf(role, 'failed', paused.phrase, evidence, [paused], { isOfProcess: true }), ...held];
   }
   if (role.unavailable !== undefined && role.unavailable !== 'slow') {
     const repair = act(`Check that this machine is allowed to read the state of ${id}.`);

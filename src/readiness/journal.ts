@@ -108,7 +108,7 @@ function erasedEditConcerns(active: RoleState, nodes: readonly RoleState[]): rea
   const meaning = { condition: ERASED_EDITS, names: { namenode: active.id }, blocksWrites: true } as const;
   return [
     ...concernOf('active-rejects-writes', problems, meaning),
-    ...unverified('edits-gap', 'unknown', `${active.id} lacks committed edits`),
+    ...unverified('edits-gap', `${active.id} lacks committed edits`),
   ];
 }
 

@@ -1,116 +1,89 @@
 /** Decides what each concern means for the verdict, which causes it has, and how it is repaired. It makes no text. */
 import type { Level } from '../base/reachability.js';
 import { atMost } from '../takeover/tree.js';
-import type { Cluster } from './cluster.js';
 import { takeoverConcerns } from './meanings.js';
-import { isRemovable, type Planner } from './next.js';
-import {
-  hasFailed,
-  problemsBehind,
-  statementKey,
-  type Cause,
-  type Concern,
-  type Need,
-  type Problems,
-} from './problem.js';
+import { isRemovable, type Plan, type Planner } from './next.js';
+import { hasFailed, problemsBehind, statementKey } from './problem.js';
+import type { Cause, Concern, Need, Problems } from './problem.js';
 import type { Repair } from './repair.js';
 
 /** From the mildest to the worst. */
-const STANDINGS = ['unchecked', 'at-risk', 'unknown', 'not-ready'] as const;
+const STANDINGS = ['unchecked', 'degraded', 'unknown', 'failed'] as const;
 
-export type Standing = (typeof STANDINGS)[number];
-
-const STANDING_OF: Readonly<Record<Level, Standing>> = { degraded: 'at-risk', unknown: 'unknown', failed: 'not-ready' };
-
-export interface Judgement {
+export interface Judgement extends Plan {
+  readonly planner: Planner;
   readonly concern: Concern;
-  readonly standing: Standing;
+  /** What it is for the verdict, which can be less than for its own requirement. */
+  readonly standing: Level | 'unchecked';
   /** The problems that its summary states. */
   readonly problems: Problems;
-  /** The members of the smallest sets whose repair ends it, and the cheapest of those sets. */
-  readonly causes: readonly Cause[];
-  readonly plan: readonly Cause[];
   readonly step: Repair;
-  readonly isHeadline?: boolean;
 }
 
 /** The concern as a part of the tree whose value is the verdict. */
-export const needOf = ({ need, limit }: Concern): readonly Need[] =>
-  limit === 'unchecked' ? [] : [limit === undefined ? need : atMost(limit, need)];
+export const needOf = ({ need, limit = 'failed' }: Concern): readonly Need[] =>
+  limit === 'unchecked' ? [] : [atMost(limit, need)];
 
 const isWait = ({ repair }: Cause): boolean => repair.kind === 'wait';
 
 /** A role whose process is gone gets no further statement, and a wait is not stated while a repair is needed. */
-function statedOf({ needs, roles }: Cluster, need: Need, plan: readonly Cause[]): Problems {
+function statedOf(need: Need, plan: readonly Cause[]): Problems {
   const all = problemsBehind(need);
-  const process = roles.flatMap((role) => needs.running(role).obstacles.filter(hasFailed));
-  const gone = all.filter((problem) => process.some((each) => statementKey(each) === statementKey(problem)));
-  const distinct = all.filter((problem) => gone.includes(problem) || gone.every(({ role }) => role !== problem.role));
+  const distinct = all.filter((it) => it.isOfProcess || !all.some((each) => each.isOfProcess && each.role === it.role));
   const lasting = distinct.filter(({ causes, requires }) => requires !== undefined || !causes.every(isWait));
   return hasFailed(need) && !plan.every(isWait) && lasting.length > 0 ? lasting : distinct;
 }
 
 /** If `decisive` has any of its causes, the others are left out: their repair would not change the verdict. */
-export function judge(
-  cluster: Cluster,
-  planner: Planner,
-  concern: Concern,
-  decisive: readonly Cause[] = [],
-): Judgement {
-  const { need, limit, repair, purpose } = concern;
+export function judge(planner: Planner, concern: Concern, decisive: readonly Cause[] = []): Judgement {
+  const { need, repair, purpose } = concern;
   const whole = planner.plan(need, need.level);
-  const counts = (cause: Cause): boolean =>
-    decisive.includes(cause) || !whole.causes.some((it) => decisive.includes(it));
-  const causes = whole.causes.filter(counts);
-  const plan = whole.plan.some(counts) ? whole.plan.filter(counts) : causes;
+  const own = whole.causes.filter((cause) => decisive.includes(cause));
+  const causes = own.length > 0 ? own : whole.causes;
+  const plan = whole.plan.every((cause) => causes.includes(cause)) ? whole.plan : causes;
   const step = repair ?? planner.stepOf(plan, causes, purpose);
-  const standing = limit === 'unchecked' ? limit : STANDING_OF[needOf(concern)[0]?.level ?? 'degraded'];
-  return { concern, standing, problems: statedOf(cluster, need, plan), causes, plan, step };
+  const standing = needOf(concern)[0]?.level ?? 'unchecked';
+  return { planner, concern, standing, problems: statedOf(need, plan), causes, plan, step };
+}
+
+/** Returns a filter that leaves out the problems which it has passed before, unless they now mean something worse. */
+export function repeatFilter(): (judgement: Judgement) => readonly Judgement[] {
+  const stated = new Map<string, number>();
+  return (judgement) => {
+    const { planner, concern, standing, problems } = judgement;
+    if (concern.isOverview) return [judgement];
+    const rank = STANDINGS.indexOf(standing);
+    const fresh = problems.filter((problem) => (stated.get(statementKey(problem)) ?? -1) < rank);
+    for (const problem of fresh) stated.set(statementKey(problem), rank);
+    if (fresh.length === 0) return [];
+    if (fresh.length === problems.length || concern.need.level !== 'degraded') return [judgement];
+    return [judge(planner, { ...concern, need: { ...concern.need, parts: [], obstacles: fresh } })];
+  };
 }
 
 /**
  * A part of the takeover decides the verdict only if one of its causes is in a smallest repair of the whole. Otherwise
  * it costs redundancy. Of a NameNode that is no standby, only what would decide it after its return is reported.
  */
-export function judgeTakeover(cluster: Cluster, planner: Planner, takeover: Need): readonly Judgement[] {
+export function judgeTakeover(planner: Planner, takeover: Need, filter: ReturnType<typeof repeatFilter>): Judgement[] {
   const { causes: blocking, plan } = planner.plan(takeover, 'failed');
   const doubtful = planner.plan(takeover, 'unknown').causes.filter((cause) => !blocking.includes(cause));
-  return takeoverConcerns(cluster, takeover).flatMap((concern): Judgement | readonly Judgement[] => {
-    const own = judge(cluster, planner, concern, hasFailed(concern.need) ? blocking : []);
-    const known = concern.absence && planner.plan(concern.absence, concern.absence.level).causes;
+  const judged = takeoverConcerns(planner.cluster, takeover).flatMap(({ absence, ...concern }) => {
+    const { need } = concern;
+    const own = judge(planner, concern, hasFailed(need) ? blocking : []);
+    const known = absence?.level && planner.plan(absence, absence.level).causes;
     // Beside a standby, a NameNode that is none decides only if its return is the plan.
-    const failed = concern.need.name === 'standby' ? plan : blocking;
-    const decisive = own.standing === 'not-ready' ? failed : own.standing === 'unknown' && !known ? doubtful : [];
-    if (own.causes.some((cause) => decisive.includes(cause) && !known?.includes(cause))) return own;
-    if (known !== undefined || concern.need.name === 'fairTurn' || concern.need.name === 'outlasts') return [];
-    return { ...own, standing: own.problems.some(({ role }) => role !== '') ? 'at-risk' : 'unchecked' };
+    const failed = need.name === 'standby' ? plan : blocking;
+    const decisive = hasFailed(need) ? failed : need.level === 'unknown' && !known ? doubtful : [];
+    if (own.causes.some((cause) => decisive.includes(cause) && !known?.includes(cause))) return filter(own);
+    if (known !== undefined || need.name === 'fairTurn' || need.name === 'outlasts') return [];
+    return filter({ ...own, standing: own.problems.some(({ role }) => role !== '') ? 'degraded' : 'unchecked' });
   });
-}
-
-/** The finding with which the cheapest plan for the takeover begins comes first, and gets that plan's step. */
-export function withHeadline(planner: Planner, takeover: Need, all: readonly Judgement[]): readonly Judgement[] {
-  const { plan } = planner.plan(takeover, 'failed');
-  const [first] = plan;
-  // Starts, resumptions and the ends of faults wait only for what they require.
-  const early = plan.filter((cause) => cause === first || [first, cause].every((it) => it && isRemovable(it)));
-  const head = all.find(({ standing, causes }) => standing === 'not-ready' && causes.some((it) => early.includes(it)));
-  if (head === undefined || head.concern.isOverview || head.concern.repair) return all;
+  // The part with which the cheapest plan can begin comes first, and gets that plan's step.
+  const early = plan.filter((cause, index) => index === 0 || plan.slice(0, index + 1).every(isRemovable));
+  const head = judged.find(({ standing, causes }) => standing === 'failed' && causes.some((it) => early.includes(it)));
+  if (head === undefined) return judged;
   const own = plan.filter((cause) => head.causes.includes(cause));
   const step = { ...planner.stepOf(own, head.causes, head.concern.purpose), transient: head.step.transient === true };
-  return all.map((each) => (each === head ? { ...head, step, isHeadline: true } : each));
-}
-
-/** Leaves out the problems that an earlier concern has stated, unless they now mean something worse. */
-export function withoutRepeats(cluster: Cluster, planner: Planner, all: readonly Judgement[]): readonly Judgement[] {
-  const stated = new Map<string, number>();
-  return all.flatMap((each) => {
-    const { concern, standing, problems } = each;
-    if (concern.isOverview) return each;
-    const rank = STANDINGS.indexOf(standing);
-    const fresh = problems.filter((problem) => (stated.get(statementKey(problem)) ?? -1) < rank);
-    for (const problem of fresh) stated.set(statementKey(problem), rank);
-    if (fresh.length === 0) return [];
-    if (fresh.length === problems.length || concern.need.level !== 'degraded') return each;
-    return judge(cluster, planner, { ...concern, need: { ...concern.need, parts: [], obstacles: fresh } });
-  });
+  return [{ ...head, step }, ...judged.filter((each) => each !== head)];
 }

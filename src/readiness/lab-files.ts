@@ -2,7 +2,7 @@
 import { conditionOf } from '../conditions/catalogue.js';
 import type { ClusterState } from '../observe/cluster-state.js';
 import { knownCondition } from './conditions.js';
-import { concernOf, having, problemOf, type Concern } from './problem.js';
+import { CLUSTER, concernOf, having, problemOf, type Concern } from './problem.js';
 import { act } from './repair.js';
 
 const FATES = { removed: 'no longer exists', replaced: 'has changed since' } as const;
@@ -15,7 +15,7 @@ export function labFileConcerns(state: ClusterState, nameservice: string): reado
     const level = how === 'removed' ? 'failed' : 'degraded';
     return concernOf(
       'installation-lost',
-      problemOf({ id: '' }, level, `the lab's installation was ${how}`, evidence, repair),
+      problemOf(CLUSTER, level, `the lab's installation was ${how}`, evidence, repair),
     );
   });
   const clients = clientProblems
@@ -24,7 +24,7 @@ export function labFileConcerns(state: ClusterState, nameservice: string): reado
       const remedyOf = knownCondition(ref) ?? 'client-misconfigured';
       const repair = { ...act(conditionOf(remedyOf, { nameservice }).remedies.join(' ')), remedyOf };
       const phrase = `clients with these files cannot connect to ${nameservice}`;
-      const problems = having(problemOf({ id: '' }, 'degraded', phrase, '', repair), { why: { text: summary } });
+      const problems = having(problemOf(CLUSTER, 'degraded', phrase, '', repair), { why: { text: summary } });
       return concernOf('client-config', problems, { names: { nameservice } });
     });
   return [...installations, ...clients];

@@ -1,21 +1,12 @@
 /** Which finding each requirement of a takeover becomes. */
-import type { ConditionRef } from '../conditions/catalogue.js';
-import { conditionOf } from '../conditions/catalogue.js';
+import { conditionOf, type ConditionRef } from '../conditions/catalogue.js';
 import { obstaclesOf } from '../takeover/tree.js';
 import type { Cluster } from './cluster.js';
 import { CONDITIONS } from './conditions.js';
 import { journalNodesOf } from './journal-lists.js';
 import { ERASED_EDITS, journalRisks, quorumCondition } from './journal.js';
-import {
-  hasFailed,
-  isUsable,
-  problemsBehind,
-  riskOf,
-  type Cause,
-  type Concern,
-  type Meaning,
-  type Need,
-} from './problem.js';
+import { hasFailed, isUsable, problemsBehind, riskOf } from './problem.js';
+import type { Cause, Concern, Meaning, Need } from './problem.js';
 import { marginText, silenceText } from './quorum.js';
 import type { FindingId } from './readiness.js';
 
@@ -30,10 +21,8 @@ const orSlow = (need: Need): ConditionRef | undefined =>
     : undefined;
 
 /** A NameNode that was active when it froze finds its epoch outdated, and aborts. */
-const toRegainStandby =
-  ({ active }: Cluster): Meaning['purpose'] =>
-  ({ repair }) =>
-    active && ` to regain a standby${repair.kind === 'resume' ? '; restart it if it aborts' : ''}`;
+const toRegainStandby = ({ repair }: Cause): string =>
+  ` to regain a standby${repair.kind === 'resume' ? '; restart it if it aborts' : ''}`;
 
 export const toAvoidFencing = ({ world: { former } }: Cluster, { roles }: Cause): string | undefined =>
   former && roles.includes(former.id) ? `, so that ${former.id} needs no fencing` : undefined;
@@ -75,23 +64,18 @@ const MEANINGS: Readonly<Record<string, Interpretation>> = {
     if (isUsable(need)) return riskOf('zookeeper-degraded', obstaclesOf(best), { detail });
     return as('zookeeper-quorum', need, { title: 'no ZooKeeper quorum', doubt: silenceText(cluster, voting) });
   },
-  standbys(need, cluster) {
-    const meaning = { title: 'no standby', names: { active: cluster.active?.id }, purpose: toRegainStandby(cluster) };
+  standbys(need, { active }) {
+    const meaning = { title: 'no standby', names: { active: active?.id }, ...(active && { purpose: toRegainStandby }) };
     return isUsable(need) ? [] : as('no-standby', need, meaning);
   },
   standby(need, cluster, id) {
     // While no NameNode is active, one that is down counts among the candidates, but it was no second standby.
     const [other, ...more] = cluster.ofKind('namenode').filter((each) => each.id !== id);
-    return as('no-standby', need, {
-      condition: more.length > 0 ? 'standby-lost' : 'no-standby',
-      names: { active: other?.id },
-    });
+    return as('no-standby', need, more.length > 0 ? { condition: 'standby-lost' } : { names: { active: other?.id } });
   },
   healthy(need) {
-    const isSpecific = need.obstacles.some(({ condition }) => condition !== undefined);
-    return as('standby-unhealthy', need, {
-      detail: isSpecific ? conditionOf(CONDITIONS['standby-unhealthy']).consequence : undefined,
-    });
+    const { consequence: detail } = conditionOf(CONDITIONS['standby-unhealthy']);
+    return as('standby-unhealthy', need, need.obstacles.some(({ condition }) => condition) ? { detail } : {});
   },
   controller: (need) => as('standby-zkfc', need, { condition: orSlow(need) }),
   session: (need, cluster) => sessionConcerns('standby-zkfc', need, cluster),
@@ -125,33 +109,22 @@ const MEANINGS: Readonly<Record<string, Interpretation>> = {
   },
 };
 
-export interface TakeoverConcern extends Concern {
-  /** The requirement that its NameNode is a standby, if that has failed and this is another one. */
-  readonly absence: Need | undefined;
-}
+/** `absence` is the requirement that the concern's NameNode is a standby, if the concern is about another one. */
+type TakeoverConcern = Concern & { readonly absence?: Need | undefined };
 
 /** The concerns for all parts of the tree that have a meaning. */
 export function takeoverConcerns(cluster: Cluster, takeover: Need): readonly TakeoverConcern[] {
-  const partsOf = (need: Need, id: string): readonly (readonly [Need, string])[] => {
-    const owner = need.name === 'candidate' || need.name === 'fairTurn' ? (need.roles[0] ?? id) : id;
-    return Object.hasOwn(MEANINGS, need.name) ? [[need, owner]] : need.parts.flatMap((part) => partsOf(part, owner));
+  const concernsIn = (need: Need, owner: string): readonly (TakeoverConcern & Pick<Need, 'name'>)[] => {
+    const { name, roles, parts } = need;
+    const id = name === 'candidate' || name === 'fairTurn' ? (roles[0] ?? owner) : owner;
+    if (!Object.hasOwn(MEANINGS, name)) return parts.flatMap((part) => concernsIn(part, id));
+    const nameNode = cluster.role(id);
+    const absence = nameNode && name !== 'standby' && name !== 'fairTurn' ? cluster.needs.standby(nameNode) : undefined;
+    const zkfc = nameNode && cluster.zkfcOf(nameNode)?.id;
+    const names = nameNode && { standby: id, namenode: id, zkfc, host: cluster.world.former?.host };
+    const found = MEANINGS[name]?.(need, cluster, id).filter((each) => each.need.level !== undefined) ?? [];
+    return found.map((each) => ({ ...each, name, absence, names: { ...names, ...each.names } }));
   };
-  const found = Map.groupBy(partsOf(takeover, ''), ([{ name }]) => name);
-  return Object.entries(MEANINGS).flatMap(([name, interpret]) =>
-    (found.get(name) ?? []).flatMap(([need, id]) => {
-      const nameNode = cluster.role(id);
-      const standby =
-        nameNode && name !== 'standby' && name !== 'fairTurn' ? cluster.needs.standby(nameNode) : undefined;
-      const zkfc = nameNode && cluster.zkfcOf(nameNode)?.id;
-      const names = nameNode && { standby: id, namenode: id, zkfc, host: cluster.world.former?.host };
-      return interpret(need, cluster, id)
-        .filter((concern) => concern.need.level !== undefined)
-        .map((concern) => ({
-          ...concern,
-          isOfTakeover: true,
-          names: { ...names, ...concern.names },
-          absence: standby?.level === undefined ? undefined : standby,
-        }));
-    }),
-  );
+  const order = Object.keys(MEANINGS);
+  return concernsIn(takeover, '').toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
 }

@@ -20,24 +20,30 @@ const START_ORDER = ['kdc', 'journalnode', 'zookeeper', 'namenode', 'zkfc', 'dat
 /** A process, a host or a fault. One command repairs any number of those of one kind. */
 export const isRemovable = ({ type }: Cause): boolean => type !== 'state' && type !== 'storage';
 
+export interface Plan {
+  /** The members of the smallest sets of repairs that are enough, and the cheapest of those sets, in order. */
+  readonly causes: readonly Cause[];
+  readonly plan: readonly Cause[];
+}
+
 export class Planner {
   /** Gives a cause as it is reported and repaired: as that of the role's host, if all its roles share it. */
   readonly identify = identifier((cause) => this.#hostCauseOf(cause) ?? cause);
-  readonly #cluster: Cluster;
+  readonly cluster: Cluster;
 
   constructor(cluster: Cluster) {
-    this.#cluster = cluster;
+    this.cluster = cluster;
   }
 
-  /** The root causes of a requirement, and the cheapest set of them whose repair leaves it better than `level`. */
-  plan(need: Need, level: Level | undefined): { readonly causes: readonly Cause[]; readonly plan: readonly Cause[] } {
+  /** What would leave a requirement better than `level`. */
+  plan(need: Need, level: Level | undefined): Plan {
     const all = repairSets(need, level, this.identify);
     // What ends by itself, or has only followed from another cause, does not make a set larger.
     const roots = all.map((set) => set.filter(({ isEffect, repair }) => !isEffect && repair.kind !== 'wait'));
     const isNeedless = (own: readonly Cause[]): boolean =>
       roots.some((other) => other.length < own.length && other.every((cause) => own.includes(cause)));
     const sets = all.filter((_, index) => !isNeedless(roots[index] ?? []));
-    const roles = START_ORDER.flatMap((kind) => this.#cluster.ofKind(kind).map(({ id }) => id));
+    const roles = START_ORDER.flatMap((kind) => this.cluster.ofKind(kind).map(({ id }) => id));
     const rank = ({ type, roles: [id = ''] }: Cause): number => (type === 'state' ? roles.length : roles.indexOf(id));
     const plan = cheapestOf(sets.map((set) => set.toSorted((a, b) => rank(a) - rank(b))));
     return {
@@ -57,23 +63,24 @@ export class Planner {
     const [alike, kind] = [like(first, related), first.repair.kind as TargetedKind];
     const batch = alike.filter((each) => each === first || this.#canJoin(each, alike));
     // The roles that have waited only for these repairs.
-    const freed = this.#cluster.roles
+    const freed = this.cluster.roles
       .flatMap((role) => this.#causesOf(role).map(this.identify))
       .filter((cause) => cause.requires && !batch.includes(cause) && this.#canJoin(cause, batch));
     const causes = kind === 'start' ? [...batch, ...freed.filter(({ isEffect }) => isEffect)] : batch;
     const targets = causes.flatMap(({ repair }) => repair.targets ?? []);
     const step = causes.length === 1 ? first.repair : repairOf(kind, targets);
     const isWhole = kind !== 'start' && kind !== 'power' && freed.length > 0 && this.#isAll([...batch, ...freed]);
-    const starts = isWhole ? ` and start ${idsOf(freed.map(({ target: id }) => ({ id })))}` : '';
+    const starts = isWhole ? ` and start ${freed.map(({ target }) => target).join(', ')}` : '';
     // A NameNode that was replaced while it was frozen aborts, and a bare `heal` starts it again.
-    const mayAbort = kind === 'resume' && this.#cluster.active && batch.some((cause) => this.#hasNameNode(cause));
+    const hasNameNode = batch.some(({ roles }) => roles.some((id) => this.cluster.role(id)?.kind === 'namenode'));
+    const mayAbort = kind === 'resume' && this.cluster.active && hasNameNode;
     const whole = isWhole || mayAbort ? ({ kind: 'power', command: 'heal' } as const) : {};
     return { ...withPurpose(step, starts + (purposeOf?.(first) ?? '')), ...whole, transient };
   }
 
   /** Waiting or reading a log is no advice while a lasting fault affects the roles concerned. */
   suspectsOf(ids: readonly string[]): Repair | undefined {
-    const cluster = this.#cluster;
+    const { cluster } = this;
     const places = ids.flatMap((id) => cluster.role(id) ?? []).map(placeOf);
     const suspects = cluster.faults.filter(
       ({ fault, untilMs }) => untilMs === undefined && places.some((place) => involves(fault, place)),
@@ -83,7 +90,7 @@ export class Planner {
 
   /** The step as it is reported. The commands act on a lab. */
   remedyOf(repair: Repair): Remedy {
-    const cluster = this.#cluster;
+    const { cluster } = this;
     const { kind, command, transient = false, cure, edit } = repair;
     // A bare `heal` starts every dead role, and exits with 1 if one of them fails. Its other repairs remain.
     const mayFail = (role: RoleState): boolean =>
@@ -102,12 +109,8 @@ export class Planner {
   }
 
   #causesOf(role: RoleState): readonly Cause[] {
-    const { obstacles } = this.#cluster.needs.running(role);
+    const { obstacles } = this.cluster.needs.running(role);
     return isDown(role) ? obstacles.flatMap(({ causes }) => causes.filter(({ type }) => type === 'down')) : [];
-  }
-
-  #hasNameNode({ roles }: Cause): boolean {
-    return roles.some((id) => this.#cluster.role(id)?.kind === 'namenode');
   }
 
   /** Whether the cause's repair can succeed once `others` are repaired. */
@@ -117,13 +120,13 @@ export class Planner {
 
   /** A ZKFC is not started with ZooKeeper, because it needs a znode that cannot be read until then. */
   #canJoin(cause: Cause, batch: readonly Cause[]): boolean {
-    const isZkfc = cause.type === 'down' && this.#cluster.role(cause.target)?.kind === 'zkfc';
+    const isZkfc = cause.type === 'down' && this.cluster.role(cause.target)?.kind === 'zkfc';
     return this.#isFreedBy(cause, isZkfc ? batch.filter(({ repair }) => repair.kind !== 'start') : batch);
   }
 
   /** Whether a bare `heal`, which also starts dead roles, would do exactly these repairs. */
   #isAll(causes: readonly Cause[]): boolean {
-    const { faults, everyRole } = this.#cluster;
+    const { faults, everyRole } = this.cluster;
     const broken = [...faults, ...everyRole.filter(({ state }) => state === 'dead' || state === 'paused')];
     const covered = causes.flatMap(({ target, roles }) => [target, ...roles]);
     const isStopped = everyRole.some(({ id, state }) => state === 'stopped' && covered.includes(id));
@@ -132,7 +135,7 @@ export class Planner {
 
   /** A host is one cause if the same was done to all its roles, and one command can bring them all back. */
   #hostCauseOf({ type, target }: Cause): Cause | undefined {
-    const cluster = this.#cluster;
+    const { cluster } = this;
     const role = cluster.role(target);
     if (role === undefined || cluster.isWatched || (type !== 'down' && type !== 'paused')) return undefined;
     const own = cluster.everyRole.filter(({ host }) => host === role.host);
@@ -146,7 +149,7 @@ export class Planner {
   #canStartTogether(roles: readonly RoleState[]): boolean {
     const identify = identifier();
     const causes = roles.flatMap((role) => this.#causesOf(role)).map(identify);
-    const hasZnode = this.#cluster.ofKind('zkfc').some(({ state, exit }) => state !== 'stopped' && exit === undefined);
+    const hasZnode = this.cluster.ofKind('zkfc').some(({ state, exit }) => state !== 'stopped' && exit === undefined);
     return (
       causes.length === roles.length &&
       causes.every((it) => it.repair.targets?.[0]?.id === it.target && this.#isFreedBy(it, causes, identify)) &&

@@ -33,6 +33,8 @@ export interface Problem extends Obstacle<Cause>, Statement {
   readonly requires?: Need | undefined;
   readonly evidence: readonly string[];
   readonly why?: Reason | undefined;
+  /** The role's process is down or paused. */
+  readonly isOfProcess?: boolean;
   /** The condition that it shows, if that is more specific than the finding's. */
   readonly condition?: ConditionRef | undefined;
 }
@@ -69,11 +71,12 @@ export interface Meaning {
   /** Other findings repeat its problems, and it is reported beside them. */
   readonly isOverview?: boolean;
   readonly unseen?: Pick<Unverified, 'link' | 'reveal'>;
-  /** It is a part of the takeover's tree. */
-  readonly isOfTakeover?: boolean;
   /** A mistake in the hosts' files, whose repair comes before every other. */
   readonly isSetup?: boolean;
 }
+
+/** The subject of a problem that is no role's. */
+export const CLUSTER: Target = { id: '' };
 
 export const statementKey = ({ phrase, role }: Statement): string => `${role} ${phrase}`;
 
@@ -84,13 +87,14 @@ export function problemOf(
   phrase: string,
   evidence: string | readonly string[],
   cause: Repair | readonly Cause[],
+  more: Partial<Problem> = {},
 ): Problems {
   const problem = { level, phrase, role, evidence: [evidence].flat().filter(Boolean) };
-  if (!('kind' in cause)) return [{ ...problem, causes: cause }];
+  if (!('kind' in cause)) return [{ ...problem, causes: cause, ...more }];
   // A setting is one cause, however many roles run with it.
   const target = cause.kind === 'advise' && cause.remedyOf ? phrase : statementKey(problem);
   const own: Cause = { type: 'state', target, phrase, role, roles: [role], repair: cause };
-  return [{ ...problem, causes: [own], condition: cause.remedyOf }];
+  return [{ ...problem, causes: [own], condition: cause.remedyOf, ...more }];
 }
 
 export const having = (problems: Problems, change: Partial<Problem>): Problems =>
@@ -100,8 +104,8 @@ export const notObserved = (role: RoleState, what: string): Problems =>
   problemOf(role, 'unknown', `${what} of {} could not be read`, role.detail, readLog(role));
 
 /** Missing evidence that belongs to no role. */
-export const doubtOf = (summary: string, repair: Repair = NO_REPAIR): Problems =>
-  problemOf({ id: '' }, 'unknown', summary, '', repair);
+export const doubtOf = (summary: string, repair = NO_REPAIR): Problems =>
+  problemOf(CLUSTER, 'unknown', summary, '', repair);
 
 export const hasFailed = ({ level }: Pick<Need, 'level'>): boolean => level === 'failed';
 
@@ -137,5 +141,7 @@ export const concernOf = (id: FindingId, problems: Problems, meaning: Meaning = 
 export const riskOf = (id: FindingId, problems: Problems, meaning: Meaning = {}): readonly Concern[] =>
   concernOf(id, having(problems, { level: 'degraded' }), meaning);
 
-export const unverified = (id: FindingId, limit: 'unknown' | 'unchecked', summary: string): readonly Concern[] =>
-  concernOf(id, doubtOf(summary), { limit });
+export const unverified = (id: FindingId, summary: string): readonly Concern[] => concernOf(id, doubtOf(summary));
+
+export const unchecked = (id: FindingId, summary: string): readonly Concern[] =>
+  concernOf(id, doubtOf(summary), { limit: 'unchecked' });

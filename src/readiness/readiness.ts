@@ -1,49 +1,12 @@
 /** The answer to the question: if the active NameNode dies now, will HDFS come back? */
 import type { Condition } from '../conditions/condition.js';
 import type { FileEdit, TypedCommand } from '../observe/cluster-state.js';
+import type { CONDITIONS } from './conditions.js';
 
 /** `at-risk`: a failover works, but slowly or without redundancy. */
 export type ReadinessVerdict = 'ready' | 'at-risk' | 'not-ready' | 'unknown';
 
-/** lab/guide/check.md describes each one. */
-export const FINDING_IDS = [
-  'no-active',
-  'two-actives',
-  'active-rejects-writes',
-  'manual-failover',
-  'no-standby',
-  'lock-mismatch',
-  'slow-detection',
-  'zookeeper-quorum',
-  'zookeeper-degraded',
-  'journal-quorum',
-  'journal-degraded',
-  'journal-out-of-sync',
-  'journal-unresolved',
-  'edits-gap',
-  'standby-unhealthy',
-  'standby-safe-mode',
-  'standby-unreachable',
-  'standby-storage',
-  'standby-zkfc',
-  'standby-lag',
-  'breadcrumb-mismatch',
-  'fencing',
-  'fencing-needs-host',
-  'no-datanode',
-  'datanodes-unregistered',
-  'checkpoint-overdue',
-  'not-formatted',
-  'storage-mismatch',
-  'client-config',
-  'installation-lost',
-  'kdc-unavailable',
-  'stale-keytab',
-  'settings-differ',
-  'observer-blocks-reads',
-] as const;
-
-export type FindingId = (typeof FINDING_IDS)[number];
+export type FindingId = keyof typeof CONDITIONS;
 
 export interface Remedy {
   readonly nextStep: string;

@@ -65,8 +65,6 @@ const VERBS = { power: 'Bring back', heal: 'End', resume: 'Resume', start: 'Star
 
 export type TargetedKind = keyof typeof VERBS;
 
-export const isTargeted = (kind: RepairKind): kind is TargetedKind => Object.hasOwn(VERBS, kind);
-
 function listText(kind: TargetedKind, targets: readonly Target[]): string {
   const names = targets.map(({ id, description }) => (description === undefined ? id : `${id} (${description})`));
   const noun = kind === 'power' ? 'host' : kind === 'heal' ? 'fault' : undefined;

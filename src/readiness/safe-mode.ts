@@ -22,27 +22,19 @@ export function safeModeProblems(cluster: Cluster, nameNode: RoleState): Problem
   if (safeMode === undefined) return notObserved(nameNode, 'the safe mode state');
   if (!safeMode) return [];
   if (held.length > 0) return held;
-  const because = (evidence: string | readonly string[], repair: Repair, condition?: ConditionRef): Problems =>
-    having(problemOf(nameNode, 'failed', IN_SAFE_MODE, evidence, repair), {
-      condition: condition ?? repair.remedyOf ?? 'safe-mode',
-    });
+  const because = (evidence: string | readonly string[], repair: Repair, condition = repair.remedyOf): Problems =>
+    problemOf(nameNode, 'failed', IN_SAFE_MODE, evidence, repair, { condition: condition ?? 'safe-mode' });
   switch (safeModeReason) {
     case 'starting': {
-      const reading = because(
-        `${id} is starting up.`,
-        waitFor(`for ${id} to read the shared edits`),
-        'safe-mode/starting',
-      );
-      return after(cluster.needs.journalOf(nameNode), reading);
+      const wait = waitFor(`for ${id} to read the shared edits`);
+      return after(cluster.needs.journalOf(nameNode), because(`${id} is starting up.`, wait, 'safe-mode/starting'));
     }
-    case 'extension':
-      return because(
-        `${id} has its block reports, and is waiting for dfs.namenode.safemode.extension.`,
-        waitFor(
-          safeModeLeftMs === undefined ? 'for the extension to end' : `about ${durationText(safeModeLeftMs + 1000)}`,
-        ),
-        'safe-mode/starting',
-      );
+    case 'extension': {
+      const evidence = `${id} has its block reports, and is waiting for dfs.namenode.safemode.extension.`;
+      const time =
+        safeModeLeftMs === undefined ? 'for the extension to end' : `about ${durationText(safeModeLeftMs + 1000)}`;
+      return because(evidence, waitFor(time), 'safe-mode/starting');
+    }
     case 'block-reports': {
       const { need, repair, condition } = reportsOf(cluster, nameNode);
       return after(need, because(`${id} needs more reports from DataNodes.`, repair, condition));
@@ -64,12 +56,10 @@ export function safeModeProblems(cluster: Cluster, nameNode: RoleState): Problem
         : act(`If the maintenance is over, end the safe mode of ${id}.`, leave);
       return isManual ? because(evidence, step) : dueToDisk(cluster, nameNode, because(evidence, advise('disk-full')));
     }
-    case 'future-blocks':
-      return because(
-        `DataNodes have blocks that are newer than the metadata of ${id}.`,
-        readLog(nameNode),
-        'safe-mode/future-blocks',
-      );
+    case 'future-blocks': {
+      const evidence = `DataNodes have blocks that are newer than the metadata of ${id}.`;
+      return because(evidence, readLog(nameNode), 'safe-mode/future-blocks');
+    }
     case undefined:
       return because(`NameNodeInfo.Safemode is set on ${id}.`, readLog(nameNode));
   }

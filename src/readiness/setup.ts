@@ -3,7 +3,7 @@ import { type ClusterState, rolesOf, type SetupProblem } from '../observe/cluste
 import { isDown } from '../observe/lab-facts.js';
 import type { Cluster } from './cluster.js';
 import { knownCondition } from './conditions.js';
-import { concernOf, problemOf, type Concern } from './problem.js';
+import { CLUSTER, concernOf, problemOf, type Concern } from './problem.js';
 import type { FindingId, Remedy } from './readiness.js';
 import { act, type Repair } from './repair.js';
 
@@ -32,7 +32,7 @@ export function setupConcerns(state: ClusterState, hasFailed: boolean): readonly
   const edit = typed === undefined && command === undefined ? { hosts, file, key, value, replaces } : undefined;
   const repair = { ...act(nextStep, command), ...(typed && { typed }), ...(edit && { edit }) };
   const id = hasFailed && state.active === undefined ? 'no-active' : IDS[reader];
-  return concernOf(id, problemOf({ id: '' }, hasFailed ? 'failed' : 'degraded', summary, '', repair), {
+  return concernOf(id, problemOf(CLUSTER, hasFailed ? 'failed' : 'degraded', summary, '', repair), {
     roles: rolesOf(state).flatMap(({ id, host, kind }) => (kind === reader && hosts.includes(host) ? id : [])),
     condition: knownCondition(problem.condition) ?? 'invalid-configuration',
     names: { nameservice: state.nameservice },

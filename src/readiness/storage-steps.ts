@@ -54,6 +54,33 @@ export function formatStep(cluster: Cluster, first: RoleState): Repair {
   );
 }
 
+/**
+ * For JournalNodes that are all empty. The active NameNode also writes each edit to its own directory, so the one whose
+ * edits reach furthest has them all. That is certain only if every NameNode still has its directory.
+ */
+export function sharedEditsStep(cluster: Cluster): Repair | undefined {
+  const nameNodes = cluster.ofKind('namenode');
+  const endOf = ({ stored }: RoleState): bigint => BigInt(stored?.localEdits?.txid ?? 0);
+  const source = nameNodes.find(
+    (it) => it.stored?.localEdits?.isComplete && nameNodes.every((other) => endOf(other) <= endOf(it)),
+  );
+  if (source === undefined || source.stored?.hasCorruptImage) return undefined;
+  const line = 'hdfs namenode -initializeSharedEdits -nonInteractive';
+  if (nameNodes.some(({ stored }) => stored?.namespaceId !== source.stored?.namespaceId))
+    return decision(
+      `if ${source.id} was the only or the last active NameNode, stop it and run \`${line}\` on ${source.host}`,
+    );
+  return prepared(
+    cluster,
+    {
+      purpose: `the JournalNodes can get the edits of ${source.id}`,
+      stopped: nameNodes,
+      running: cluster.ofKind('journalnode'),
+    },
+    runOn(source, `Copy the edits of ${source.id}, which was active last, to the empty JournalNodes.`, line),
+  );
+}
+
 /** The tool copies the image of the first NameNode that answers, so one with a corrupt image must not run. */
 export function bootstrapStep(
   cluster: Cluster,

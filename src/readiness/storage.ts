@@ -9,11 +9,19 @@ import { isDown } from '../observe/lab-facts.js';
 import { votingOf } from '../observe/voting.js';
 import type { Cluster } from './cluster.js';
 import { knownCondition } from './conditions.js';
-import { concernOf, having, problemOf, statementsText, type Cause, type Concern, type Problems } from './problem.js';
+import { concernOf, problemOf, statementsText, type Cause, type Concern, type Problems } from './problem.js';
 import { majorityOf } from './quorum.js';
 import { decision, idsOf, repairOf, runOn, type Repair } from './repair.js';
 import type { Reason } from './readiness.js';
-import { bootstrapStep, copyJournalStep, formatStep, lacksEdits, prepared, wipeStep } from './storage-steps.js';
+import {
+  bootstrapStep,
+  copyJournalStep,
+  formatStep,
+  lacksEdits,
+  prepared,
+  sharedEditsStep,
+  wipeStep,
+} from './storage-steps.js';
 
 /** A Defect is one root cause, with a problem for each role that it keeps out. */
 interface Defect {
@@ -37,7 +45,7 @@ function defect(roles: readonly RoleState[], describe: Describe, condition: Cond
   const problems = roles.flatMap((role) => {
     const [own, text] = describe(role);
     const why: Reason = typeof text === 'string' ? { role: role.id, verb: 'has', text } : text;
-    return having(problemOf(role, 'failed', own, '', [cause]), { why, condition });
+    return problemOf(role, 'failed', own, '', [cause], { why, condition });
   });
   const id = UNFORMATTED.includes(condition) ? 'not-formatted' : 'storage-mismatch';
   return roles.length === 0 ? [] : [{ id, problems }];
@@ -86,7 +94,8 @@ function withoutNamespace(cluster: Cluster, first: RoleState, journal: string | 
     return defect(nameNodes, lacking('the JournalNodes', journal ?? ''), nameNodeCondition(owner ?? first), step);
   const others = journalNodes.filter((node) => namespaceOf(node) !== namespaceOf(owner));
   const condition = others.some(namespaceOf) ? 'namespace-mismatch' : 'journal-storage/not-formatted';
-  return defect(others, lacking(`the directories of ${owner.id}`, namespaceOf(owner) ?? ''), condition, step);
+  const copy = holders.length > 0 && !journalNodes.some(namespaceOf) ? sharedEditsStep(cluster) : undefined;
+  return defect(others, lacking(`the directories of ${owner.id}`, namespaceOf(owner) ?? ''), condition, copy ?? step);
 }
 
 function namespaceDefects(cluster: Cluster): readonly Defect[] {

@@ -1,12 +1,13 @@
 /** A readiness verdict in one line. */
 import { groupFindings, isExplainedBy } from './groups.js';
-import type { Readiness, Unverified } from './readiness.js';
+import { distinct } from './problem.js';
+import type { Readiness, ReadinessFinding, Unverified } from './readiness.js';
 
 /** `not ready: no standby (nn2 is down)`. Further reasons are added as long as the line fits in `width`. */
 export const readinessLine = (readiness: Readiness, width = 68): string => headlineOf(readiness, width).line;
 
-/** The line, and the summaries that it states. */
-type Headline = { readonly line: string; readonly stated: readonly string[] };
+/** The line, and what it states. */
+type Headline = { readonly line: string; readonly stated: readonly (ReadinessFinding | Unverified)[] };
 
 export function headlineOf(readiness: Readiness, width: number): Headline {
   const { verdict, findings, unverified, successors } = readiness;
@@ -16,17 +17,18 @@ export function headlineOf(readiness: Readiness, width: number): Headline {
     ({ severity }, at) => severity === verdict || (at === 0 && verdict === 'not-ready'),
   );
   const explained = groups.filter((group) => isExplainedBy(groups[0], group));
+  const doubts = [...unverified.filter(({ decisive, link }) => decisive && !link), ...decidingLinks(readiness)];
   const reasons =
     verdict === 'unknown'
-      ? [...unverified.filter(({ decisive, link }) => decisive && !link), ...decidingLinks(readiness)]
+      ? doubts.map((each) => ({ summary: each.summary, findings: [each] }))
       : groups.filter((group) => !explained.includes(group));
-  const summaries = [...new Set(reasons.map(({ summary }) => summary))];
   const lineOf = (count: number): string =>
-    `${verdict.replace('-', ' ')}: ${summaries.slice(0, count).join('; ')}` +
-    (count < summaries.length ? ` (+${summaries.length - count} more)` : '');
-  let count = summaries.length;
+    `${verdict.replace('-', ' ')}: ${distinct(reasons.slice(0, count).map(({ summary }) => summary)).join('; ')}` +
+    (count < reasons.length ? ` (+${reasons.length - count} more)` : '');
+  let count = reasons.length;
   while (count > 1 && lineOf(count).length > width) count--;
-  return { line: lineOf(count), stated: [...summaries.slice(0, count), ...explained.map(({ summary }) => summary)] };
+  const stated = [...reasons.slice(0, count), ...explained].flatMap((each): Headline['stated'] => each.findings);
+  return { line: lineOf(count), stated };
 }
 
 /** The unseen links, if they alone make the verdict `unknown`. */

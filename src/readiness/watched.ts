@@ -3,8 +3,8 @@ import { durationText } from '../base/duration.js';
 import type { RoleState } from '../observe/cluster-state.js';
 import { CACHE_LIMIT_MS } from '../observe/watch/health-checks.js';
 import type { Cluster } from './cluster.js';
-import { concernOf, notObserved, problemOf, unverified, type Concern, type Problems } from './problem.js';
-import { act, advise, idsOf, readLog, waitFor, type Repair } from './repair.js';
+import { concernOf, notObserved, problemOf, type Concern, type Problems } from './problem.js';
+import { act, advise, NO_REPAIR, readLog, waitFor, type Repair } from './repair.js';
 
 /** Why the NameNode's counters say nothing about its health checks, if that is so. */
 export function samplingProblems(nameNode: RoleState): Problems {
@@ -74,38 +74,34 @@ export function jmxConcerns(cluster: Cluster): readonly Concern[] {
 /** Conditions that no read-only interface shows. They are listed whatever the verdict is. */
 export function blindSpots(cluster: Cluster): readonly Concern[] {
   const { standbys } = cluster;
-  if (!cluster.isWatched || standbys.length === 0) return [];
+  if (!cluster.isWatched) return [];
   const zkfcs = standbys.flatMap((each) => cluster.zkfcOf(each) ?? []);
-  const about = (id: Concern['id'], roles: readonly RoleState[], text: (ids: string) => string): readonly Concern[] =>
-    roles.length === 0 ? [] : unverified(id, 'unchecked', text(idsOf(roles)));
-  return [
-    ...about(
-      'breadcrumb-mismatch',
-      cluster.service.electionUnreadable?.closed ? zkfcs : [],
-      () => "the lock's holder and the breadcrumb, which an ACL hides",
-    ),
-    ...about(
+  const from = (source: RoleState['configSource'], roles: readonly RoleState[]): readonly RoleState[] =>
+    roles.filter(({ configSource }) => configSource === source);
+  const hidden = cluster.service.electionUnreadable?.closed ? zkfcs : [];
+  const spots: readonly (readonly [Concern['id'], readonly RoleState[], string])[] = [
+    ['breadcrumb-mismatch', hidden, "the lock's holder and the breadcrumb, which an ACL hides"],
+    ['fencing', from('daemon', zkfcs), "the settings of {}, which were taken from the NameNode's /conf"],
+    [
       'fencing',
-      zkfcs.filter(({ configSource }) => configSource === 'daemon'),
-      (ids) => `the settings of ${ids}, which were taken from the NameNode's /conf`,
-    ),
-    ...about(
+      from('files', standbys),
+      'the settings on the host of {}: /conf could not be read, so the local files were used',
+    ],
+    [
       'fencing',
-      standbys.filter(({ configSource }) => configSource === 'files'),
-      (ids) => `the settings on the host of ${ids}: /conf could not be read, so the local files were used`,
-    ),
-    ...about(
-      'fencing',
-      zkfcs.filter(({ configSource }) => configSource === 'mixed'),
-      (ids) => `the settings of ${ids}: the fencing methods are from the local files, and the rest from /conf`,
-    ),
-    ...about('journal-unresolved', standbys, (ids) => `whether ${ids} can still resolve every JournalNode's name`),
-    ...about(
-      'standby-unreachable',
-      standbys,
-      (ids) => `whether clients on other machines can reach ${ids} and get answers`,
-    ),
-    ...about('standby-storage', standbys, (ids) => `whether the name directories of ${ids} can be written`),
-    ...about('no-datanode', standbys, (ids) => `whether the DataNodes that are live at ${ids} can store blocks`),
+      from('mixed', zkfcs),
+      'the settings of {}: the fencing methods are from the local files, and the rest from /conf',
+    ],
+    ['journal-unresolved', standbys, "whether {} can still resolve every JournalNode's name"],
+    ['standby-unreachable', standbys, 'whether clients on other machines can reach {} and get answers'],
+    ['standby-storage', standbys, 'whether the name directories of {} can be written'],
+    ['no-datanode', standbys, 'whether the DataNodes that are live at {} can store blocks'],
   ];
+  return spots.flatMap(([id, roles, phrase]) =>
+    concernOf(
+      id,
+      roles.flatMap((role) => problemOf(role, 'unknown', phrase, '', NO_REPAIR)),
+      { limit: 'unchecked' },
+    ),
+  );
 }

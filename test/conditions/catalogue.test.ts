@@ -9,7 +9,6 @@ import { TRIGGERS } from '../../src/explain/rules/triggers.js';
 import { RULES } from '../../src/predict/findings.js';
 import { slowActivation } from '../../src/predict/rules/health.js';
 import { CONDITIONS } from '../../src/readiness/conditions.js';
-import { FINDING_IDS } from '../../src/readiness/readiness.js';
 import { src } from '../tidy/sources.js';
 
 const refs = Object.entries(CATALOGUE).flatMap(([id, { variants = {} }]) => [
@@ -27,7 +26,7 @@ const explainRules = [
   ...KNOWN_PROBLEMS,
 ];
 const MAPPED = {
-  check: FINDING_IDS.map((id) => CONDITIONS[id]),
+  check: Object.values(CONDITIONS),
   predict: [...RULES, slowActivation({ growth: [] })].map(({ condition }) => condition),
   explain: [
     ...Object.values(CAUSE_CONDITIONS),

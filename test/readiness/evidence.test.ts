@@ -1,7 +1,7 @@
 /** Missing evidence never counts as healthy, and is never reported as a defect. */
 import { expect, test } from 'vitest';
 import { assessReadiness } from '../../src/readiness/assess.js';
-import { FINDING_IDS } from '../../src/readiness/readiness.js';
+import { CONDITIONS } from '../../src/readiness/conditions.js';
 import { DEFAULT_SHAPE, inCase } from '../oracle/cases.js';
 import { DOCUMENTED_VERDICTS } from './documented.js';
 
@@ -61,7 +61,7 @@ test('an unreadable lock is unknown', () => {
 });
 
 test("the manual's table has exactly the findings, each with a verdict", () => {
-  expect([...DOCUMENTED_VERDICTS.keys()].sort()).toEqual(FINDING_IDS.toSorted());
+  expect([...DOCUMENTED_VERDICTS.keys()].sort()).toEqual(Object.keys(CONDITIONS).toSorted());
   expect([...DOCUMENTED_VERDICTS].filter(([, verdicts]) => verdicts.length === 0)).toEqual([]);
 });
 

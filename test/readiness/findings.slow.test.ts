@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ActiveNodeInfo } from '../../src/wire/hadoop/gen/ha-zk-info.js';
 import { assessReadiness } from '../../src/readiness/assess.js';
-import { FINDING_IDS } from '../../src/readiness/readiness.js';
+import { CONDITIONS } from '../../src/readiness/conditions.js';
 import { headlineOf, readinessLine } from '../../src/readiness/text.js';
 import { waitForReadiness } from '../../src/readiness/wait.js';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
@@ -165,7 +165,7 @@ function after(steps, shape, work) {
 
 test('every finding has a case: here, in next/causes, in cluster/lasting, in observe or in kerberos.test.ts', () => {
   const elsewhere = ['client-config', 'installation-lost', 'kdc-unavailable', 'stale-keytab', 'settings-differ'];
-  expect([...new Set(CASES.map(([id]) => id)), ...elsewhere]).toEqual(FINDING_IDS);
+  expect([...new Set(CASES.map(([id]) => id)), ...elsewhere]).toEqual(Object.keys(CONDITIONS));
 });
 
 test.for(CASES)('%s after %j', ([id, steps, line, shape]) =>

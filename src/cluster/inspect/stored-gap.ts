@@ -32,8 +32,16 @@ export function addGaps(stored: Map<string, StoredData>, storages: readonly Role
       ...own,
       ...(soleHolders.length > 0 && { soleHolders }),
       ...(isWhole && { hasAllEdits: true }),
+      ...(journals.length === 0 && { localEdits: localEditsOf(names, seenTxidOf(storage)) }),
     });
   }
+}
+
+/** An open segment has at least the transaction that starts it. */
+function localEditsOf(names: readonly string[], seenTxid: number): NonNullable<StoredData['localEdits']> {
+  const ends = segmentsIn(names).map((each) => (each.kind === 'finalized' ? each.lastTxid : each.firstTxid) + 1n);
+  const [txid] = [...ends, (newestImageOf(names) ?? 0n) + 1n, BigInt(seenTxid)].sort(ascending).slice(-1);
+  return { txid: String(txid), isComplete: hasAllEdits(names, names, seenTxid) };
 }
 
 /** The transaction that a NameNode must reach at its start. */

@@ -12,6 +12,7 @@ import type { Readiness, ReadinessVerdict } from '../../readiness/readiness.js';
 import { headlineOf, readinessLine, revealLines, watchedLine } from '../../readiness/text.js';
 import { waitForReadiness, type ReadinessSource } from '../../readiness/wait.js';
 import { addKnownBugs } from '../../bugs/review-text.js';
+import { requirementRows, type RequirementRow } from '../../report/requirements.js';
 import { TextPage, type TextStyle, type Tone } from '../../report/text-page.js';
 import { Exit } from '../../tools/shared/exit.js';
 import type { Cluster, CommandContext, SharedOptions } from '../context.js';
@@ -121,7 +122,10 @@ export async function runCheck(
     if (options.json === true) context.printJson({ ...readiness, ...review?.fields });
     else if (options.prometheus === true && state !== undefined)
       context.print(prometheusText(checked.map.name, state, readiness));
-    else context.printPage(checkText(readiness, checked, context.style(), options.verbose === true));
+    else {
+      const rows = options.verbose === true && state !== undefined ? requirementRows(checked.map, state) : undefined;
+      context.printPage(checkText(readiness, checked, context.style(), rows));
+    }
     if (options.json !== true && review?.line !== undefined) context.print(review.line);
     return VERDICTS[readiness.verdict].exitCode;
   } catch (error) {
@@ -140,7 +144,30 @@ const furtherEvidence = ({ findings }: FindingGroup, isWatched: boolean): readon
     rootCauses.length + otherCauses.length === 0 || (isWatched && id !== 'no-active') ? evidence : [],
   );
 
-function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, verbose: boolean): string {
+const ANSWER_TONES: Readonly<Record<RequirementRow['answer'], Tone>> = {
+  yes: 'good',
+  slow: 'warn',
+  maybe: 'warn',
+  no: 'bad',
+};
+
+function addRequirements(page: TextPage, rows: readonly RequirementRow[]): void {
+  page.gap();
+  if (rows.length > 0) page.line(['Requirements', 'strong']);
+  for (const { depth, answer, title, evidence } of rows) {
+    const lead = `  ${answer.padEnd(7)}${'  '.repeat(depth)}`;
+    page.paragraph([lead, ANSWER_TONES[answer]], title, evidence && `. ${evidence}`);
+  }
+}
+
+/** `rows` are given for the verbose form. */
+function checkText(
+  readiness: CheckResult,
+  checked: Checked,
+  style: TextStyle,
+  rows?: readonly RequirementRow[],
+): string {
+  const verbose = rows !== undefined;
   const { map, commandLine, isLive } = checked;
   const page = new TextPage({ ...style, width: Math.min(style.width, MAX_WIDTH) });
   const label = (verdict: ReadinessVerdict): string => verdict.replace('-', ' ').toUpperCase();
@@ -176,7 +203,7 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
     );
   };
   const { stated } = headlineOf(readiness, 80);
-  const inHeadline = verbose ? [] : groups.filter(({ summary }) => stated.includes(summary));
+  const inHeadline = verbose ? [] : groups.filter(({ findings }) => findings.some((each) => stated.includes(each)));
   addDetails(inHeadline);
   if (inHeadline.length > 0) field('  Findings', [tagsOf(inHeadline).join('').trim()]);
   page.gap();
@@ -204,10 +231,9 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
     setupProblems.flatMap(({ effect, summary }) => (effect === 'harmless' ? summary : [])),
   );
   for (const { error } of differingHosts) if (error !== undefined) field('  Error', [error]);
+  addRequirements(page, rows ?? []);
   page.gap();
-  const gaps = unverified.filter(
-    ({ decisive, link, summary }) => verbose || (decisive && !link && !stated.includes(summary)),
-  );
+  const gaps = unverified.filter((each) => verbose || (each.decisive && !each.link && !stated.includes(each)));
   if (gaps.length > 0) page.line(['Not verified', 'strong']);
   for (const { summary, nameservice, decisive } of gaps)
     page.paragraph('  - ', `${summary}${where(nameservice)}${decisive ? '; the effect on a failover is unknown' : ''}`);
@@ -221,7 +247,7 @@ function checkText(readiness: CheckResult, checked: Checked, style: TextStyle, v
     for (const text of typedLines(next.typed)) page.line(' '.repeat(INDENT), [text, 'accent']);
     if (next.typed === undefined) addCommand(next.command);
     if (next.needsDecision)
-      field('To keep it', groups.find(({ nextStep }) => nextStep === next.nextStep)?.remedies ?? []);
+      field('To keep it', groups.find(({ findings }) => findings[0]?.needsDecision)?.remedies ?? []);
     if (next.needsDecision && isLive && !readiness.isByHand) {
       field('To discard it', ['Delete the lab with all its data, and start a new one.']);
       addCommand('down --wipe');

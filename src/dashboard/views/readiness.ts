@@ -2,6 +2,7 @@
 import { groupFindings, type FindingGroup } from '../../readiness/groups.js';
 import type { Readiness, ReadinessFinding } from '../../readiness/readiness.js';
 import { readinessLine, watchedLine } from '../../readiness/text.js';
+import { requirementRows, type RequirementRow } from '../../report/requirements.js';
 import { detailPage, rule } from '../protocol/layout.js';
 import { readinessOf } from '../readiness.js';
 import { modeOf, type Scene } from '../scene.js';
@@ -66,6 +67,28 @@ export function nextStepItems(scene: Scene, group: FindingGroup | undefined, wid
   return [{ ...textItem('next', [label, ...step], width, [label, ...step.slice(-1)]), step: chosen }];
 }
 
+const ANSWER_STYLES: Readonly<Record<RequirementRow['answer'], Style>> = {
+  yes: 'good',
+  slow: 'wait',
+  maybe: 'wait',
+  no: 'bad',
+};
+
+/** A recording or a set of logs does not show enough of the cluster. */
+function requirementLines({ history, replay }: Scene, width: number): readonly Line[] {
+  const { map, status, isRecording } = history;
+  if (isRecording || replay?.incident !== undefined || status.probedAt === 0) return [];
+  const lines = requirementRows(map, status).flatMap(({ depth, answer, title, evidence }) => {
+    const lead = answer.padEnd(7 + 2 * depth);
+    const text = wrap([span(title), span(evidence && `. ${evidence}`, 'dim')], Math.max(20, width - lead.length));
+    return text.map((line, index) => [
+      span(index === 0 ? lead : ' '.repeat(lead.length), ANSWER_STYLES[answer]),
+      ...line,
+    ]);
+  });
+  return lines.length === 0 ? [] : [[], [span('Requirements', 'strong')], ...lines];
+}
+
 export function readinessPage(scene: Scene, width: number): readonly Line[] {
   const { findings, unverified } = readinessOf(scene);
   const parts = groupFindings(findings).map((group) => {
@@ -84,6 +107,7 @@ export function readinessPage(scene: Scene, width: number): readonly Line[] {
   return [
     rule([span('If the active NameNode dies now, will HDFS come back?', 'strong')], [], width),
     ...(parts.length > 0 ? parts : [[[span('No findings.')]]]).flatMap((lines) => [[], ...lines]),
+    ...requirementLines(scene, width),
     ...(gaps.length > 0 ? [[], [span('Not verified', 'strong')], ...gaps] : []),
   ];
 }

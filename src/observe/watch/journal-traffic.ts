@@ -15,7 +15,7 @@ export class JournalTraffic {
 
   /** `bean` has the attributes of NameNodeInfo and NameNodeActivity. */
   add(bean: Bean, txid: string | undefined, atMs: number): Pick<RoleState, 'tailing' | 'journalsBehind'> {
-    const isStandby = bean.State === 'standby';
+    const isStandby = bean.State === 'standby' || bean.State === 'observer';
     const tailing = {
       sinceLoadMs: this.#loads.add(isStandby ? Number(txid) : NaN, atMs),
       sinceListingMs: this.#listings.add(isStandby ? Number(bean.EditLogFetchTimeNumOps) : NaN, atMs),

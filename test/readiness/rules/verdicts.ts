@@ -1,7 +1,7 @@
 /** Tables of verdicts. A row has the verdict's line, the changes to a healthy lab, and all that must be reported. */
 import { expect, test } from 'vitest';
 import { conditionOf } from '../../../src/conditions/catalogue.js';
-import { FINDING_IDS } from '../../../src/readiness/readiness.js';
+import { CONDITIONS } from '../../../src/readiness/conditions.js';
 import { readinessLine } from '../../../src/readiness/text.js';
 import { readinessAfter } from './states.js';
 
@@ -92,7 +92,7 @@ export function testVerdicts(rows) {
     if (readiness.findings[0]?.needsDecision)
       expect([readiness.next.needsDecision, readiness.next.cure]).toEqual([true, readiness.findings[0].cure]);
     if (readiness.verdict === 'ready') expect(readiness.next).toBeUndefined();
-    expect(readiness.unverified.filter(({ id }) => !FINDING_IDS.includes(id))).toEqual([]);
+    expect(readiness.unverified.filter(({ id }) => !Object.keys(CONDITIONS).includes(id))).toEqual([]);
     expect(defectsOf(readiness)).toEqual([]);
     if (!readiness.findings.some(({ id }) => id === 'no-active')) expect(anonymousOf(readiness)).toEqual([]);
   });
