@@ -7,6 +7,7 @@ import { isDown } from '../observe/lab-facts.js';
 import { all, condition } from '../takeover/tree.js';
 import type { Cluster } from './cluster.js';
 import { CONDITIONS } from './conditions.js';
+import { activeDataNodeConcerns } from './data-nodes.js';
 import { CLIENTS, dueToDisk, holdProblems, linkProblems, restartStep } from './infrastructure.js';
 import { commitConcerns } from './journal.js';
 import { sessionConcerns, toAvoidFencing } from './meanings.js';
@@ -42,6 +43,7 @@ export function activeConcerns(cluster: Cluster): readonly Concern[] {
       names: { namenode: active.id },
       ...(refusals.some(hasFailed) && { limit: 'degraded', blocksWrites: true }),
     }),
+    ...activeDataNodeConcerns(cluster, active),
     ...(map.automaticFailover ? lockConcerns(cluster, active) : []),
     ...checkpointConcerns(cluster, active),
     ...commitConcerns(cluster, active),

@@ -42,7 +42,8 @@ export function assessServices(map: ClusterMap, state: ClusterState, nameservice
 /** The first finding is the headline. Among risks, that is one which stops writes, or else one with a definite step. */
 function urgencyOf({ standing, concern, step, planner }: Judgement): number {
   if (concern.isSetup) return 5;
-  if (standing !== 'failed') return concern.blocksWrites ? 3 : Number(!['inspect', 'advise'].includes(step.kind));
+  const isDefinite = planner.cluster.isWatched || (step.kind !== 'inspect' && step.kind !== 'advise');
+  if (standing !== 'failed') return concern.blocksWrites ? 3 : Number(isDefinite);
   // `dfsadmin -safemode enter` reaches every NameNode, and the one that rejects the writes comes first.
   return concern.id === 'standby-safe-mode' && planner.cluster.active?.safeModeReason === 'manual' ? 2 : 4;
 }

@@ -3,7 +3,7 @@ import type { ClusterState, RoleState } from '../observe/cluster-state.js';
 import { activeConcerns } from './active.js';
 import type { Cluster } from './cluster.js';
 import { countRisks, hasCountedDataNodes } from './data-node-counts.js';
-import { activeDataNodeConcerns, dataNodeRisks, pipelineConcerns } from './data-nodes.js';
+import { dataNodeRisks, writePathConcerns } from './data-nodes.js';
 import { refusalConcerns, settingConcerns } from './differing-settings.js';
 import { fencingRisks } from './fencing.js';
 import { journalNodesOf } from './journal-lists.js';
@@ -78,8 +78,7 @@ export function concernsOf(cluster: Cluster, state: ClusterState): ServiceConcer
     after: [
       ...ofStandbys,
       ...nameNodes.filter(isObserver).flatMap((observer) => observerConcerns(cluster, observer)),
-      ...(cluster.active ? activeDataNodeConcerns(cluster, cluster.active) : []),
-      ...pipelineConcerns(cluster),
+      ...writePathConcerns(cluster),
       ...storageConcerns(cluster),
       ...(nameNodes.length > 1 ? [...modeConcerns(cluster), ...missingEvidence(cluster)] : []),
       ...settingConcerns(cluster),

@@ -85,29 +85,31 @@ export function activeDataNodeConcerns(cluster: Cluster, active: RoleState): rea
   const down = missingBlocks ? nodes.filter(isDown).flatMap((node) => cluster.needs.running(node).obstacles) : [];
   const detail = `NumberOfMissingBlocks is ${missingBlocks}.`;
   const missing = riskOf('datanodes-unregistered', down, { title: 'missing blocks', names, detail });
-  if (hasFailed(need)) {
-    // The active stays healthy, so no failover starts. If the standbys lack DataNodes too, their findings say so.
-    const wouldHelp = cluster.standbys.some((standby) => isUsable(cluster.needs.blocks(standby)));
-    const title = cluster.isWatched ? {} : { title: `too few DataNodes for ${id}` };
-    return wouldHelp ? [{ id: 'no-datanode', need, limit: 'degraded', names, ...title }, ...missing] : missing;
-  }
-  // A DataNode that is cut off from the active gets new blocks until it is declared dead, and cannot report them.
-  const cut = nodes.flatMap((node) =>
-    node.answers
-      ? [true, false].flatMap((isNew) => linkProblems(cluster, node, active, { isNew, isOfCaller: true }))
-      : [],
-  );
-  return [...missing, ...riskOf('datanodes-unregistered', unusable(cut), { names })];
+  if (!hasFailed(need)) return missing;
+  // The active stays healthy, so no failover starts. If the standbys lack DataNodes too, their findings say so.
+  const wouldHelp = cluster.standbys.some((standby) => isUsable(cluster.needs.blocks(standby)));
+  const title = cluster.isWatched ? {} : { title: `too few DataNodes for ${id}` };
+  return wouldHelp ? [{ id: 'no-datanode', need, limit: 'degraded', names, ...title }, ...missing] : missing;
 }
 
-/** No NameNode knows of a link that has failed between two DataNodes, so it goes on putting both in a pipeline. */
-export function pipelineConcerns(cluster: Cluster): readonly Concern[] {
-  const nodes = cluster.faults.length === 0 ? [] : cluster.ofKind('datanode').filter(({ answers }) => answers);
-  const cut = nodes.flatMap((from, at) =>
+/** The failed links that make writes fail whatever the standbys' state is. */
+export function writePathConcerns(cluster: Cluster): readonly Concern[] {
+  const { active, faults, needs } = cluster;
+  const nodes = faults.length === 0 ? [] : cluster.ofKind('datanode').filter(({ answers }) => answers);
+  // A DataNode that is cut off from the active gets new blocks until it is declared dead, and cannot report them.
+  const reports = nodes.flatMap((node) =>
+    [true, false].flatMap((isNew) => (active ? linkProblems(cluster, node, active, { isNew, isOfCaller: true }) : [])),
+  );
+  const unreported = active === undefined || hasFailed(needs.blocks(active)) ? [] : unusable(reports);
+  // No NameNode knows of a link that has failed between two DataNodes, so it goes on putting both in a pipeline.
+  const pipelines = nodes.flatMap((from, at) =>
     nodes.slice(at + 1).flatMap((to) => {
       const forward = newLink(cluster, from, to);
       return (forward.length > 0 ? forward : newLink(cluster, to, from)).filter(hasFailed);
     }),
   );
-  return riskOf('datanodes-unregistered', cut, { condition: 'datanodes-partitioned' });
+  return [
+    ...riskOf('datanodes-unregistered', unreported, { names: { namenode: active?.id } }),
+    ...riskOf('datanodes-unregistered', pipelines, { condition: 'datanodes-partitioned' }),
+  ];
 }

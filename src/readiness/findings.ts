@@ -3,7 +3,7 @@ import { conditionOf } from '../conditions/catalogue.js';
 import { causeKey, rootCauseOf } from './causes.js';
 import { CONDITIONS } from './conditions.js';
 import type { Judgement } from './judgement.js';
-import { distinct, statementsText, type Cause } from './problem.js';
+import { distinct, problemsBehind, statementsText, type Cause, type Problem } from './problem.js';
 import type { ReadinessFinding, Reason, Unverified } from './readiness.js';
 
 const VERBS: Readonly<Record<NonNullable<Reason['verb']>, readonly [one: string, several: string]>> = {
@@ -65,7 +65,8 @@ export function findingOf(judgement: Judgement, all: readonly Judgement[]): Read
   const isOnlyCause = problems.every(({ phrase }) => roots.some((cause) => cause.phrase === phrase));
   const effect = title ?? (severity === 'not-ready' && (concern.summary || !isOnlyCause) ? summary : undefined);
   const cause = statementsText([...roots, ...others]);
-  const deciding = problems.find((each) => each.causes.some(({ target }) => target === plan[0]?.target)) ?? problems[0];
+  const isFirst = ({ causes }: Problem): boolean => causes.some(({ target }) => target === plan[0]?.target);
+  const deciding = problemsBehind(concern.need).find(isFirst) ?? problems[0];
   const ref = concern.condition ?? deciding?.condition ?? CONDITIONS[id];
   const reasons = concern.evidence === undefined ? problems.flatMap(({ why }) => why ?? []) : [];
   const evidence = [...reasonSentences(reasons), ...problems.flatMap((each) => each.evidence)];

@@ -36,9 +36,12 @@ export function formatProblems(cluster: Cluster, node: RoleState): Problems {
 
 /** A JournalNode that is paused accepts connections, so the calls to it time out. */
 export function quorumCondition(need: Need): ConditionRef {
-  const [first] = problemsBehind(need);
-  const isPaused = first?.causes.some(({ type }) => type === 'paused');
-  return first?.condition ?? (isPaused ? 'journal-quorum-lost/timeout' : 'journal-quorum-lost');
+  const problems = problemsBehind(need);
+  const isPaused = problems.every(({ causes }) => causes.some(({ type }) => type === 'paused'));
+  return (
+    problems.find((each) => each.condition)?.condition ??
+    (isPaused ? 'journal-quorum-lost/timeout' : 'journal-quorum-lost')
+  );
 }
 
 /** The JournalNodes that are impaired, or that a NameNode which still has a majority cannot use. */

@@ -3,7 +3,7 @@ import type { Level } from '../base/reachability.js';
 import { atMost } from '../takeover/tree.js';
 import { takeoverConcerns } from './meanings.js';
 import { isRemovable, type Plan, type Planner } from './next.js';
-import { hasFailed, problemsBehind, statementKey } from './problem.js';
+import { distinct, hasFailed, problemsBehind, statementKey } from './problem.js';
 import type { Cause, Concern, Need, Problems } from './problem.js';
 import type { Repair } from './repair.js';
 
@@ -29,9 +29,9 @@ const isWait = ({ repair }: Cause): boolean => repair.kind === 'wait';
 /** A role whose process is gone gets no further statement, and a wait is not stated while a repair is needed. */
 function statedOf(need: Need, plan: readonly Cause[]): Problems {
   const all = problemsBehind(need);
-  const distinct = all.filter((it) => it.isOfProcess || !all.some((each) => each.isOfProcess && each.role === it.role));
-  const lasting = distinct.filter(({ causes, requires }) => requires !== undefined || !causes.every(isWait));
-  return hasFailed(need) && !plan.every(isWait) && lasting.length > 0 ? lasting : distinct;
+  const kept = all.filter((it) => it.isOfProcess || !all.some((each) => each.isOfProcess && each.role === it.role));
+  const lasting = kept.filter(({ causes, requires }) => requires !== undefined || !causes.every(isWait));
+  return hasFailed(need) && !plan.every(isWait) && lasting.length > 0 ? lasting : kept;
 }
 
 /** If `decisive` has any of its causes, the others are left out: their repair would not change the verdict. */
@@ -41,9 +41,10 @@ export function judge(planner: Planner, concern: Concern, decisive: readonly Cau
   const own = whole.causes.filter((cause) => decisive.includes(cause));
   const causes = own.length > 0 ? own : whole.causes;
   const plan = whole.plan.every((cause) => causes.includes(cause)) ? whole.plan : causes;
-  const step = repair ?? planner.stepOf(plan, causes, purpose);
+  const alike = causes.filter((cause) => plan.includes(cause) || whole.alike.includes(cause));
+  const step = repair ?? planner.stepOf(plan, alike, purpose);
   const standing = needOf(concern)[0]?.level ?? 'unchecked';
-  return { planner, concern, standing, problems: statedOf(need, plan), causes, plan, step };
+  return { planner, concern, standing, problems: statedOf(need, plan), causes, plan, alike, step };
 }
 
 /** Returns a filter that leaves out the problems which it has passed before, unless they now mean something worse. */
@@ -70,7 +71,7 @@ export function judgeTakeover(planner: Planner, takeover: Need, filter: ReturnTy
   const doubtful = planner.plan(takeover, 'unknown').causes.filter((cause) => !blocking.includes(cause));
   const judged = takeoverConcerns(planner.cluster, takeover).flatMap(({ absence, ...concern }) => {
     const { need } = concern;
-    const own = judge(planner, concern, hasFailed(need) ? blocking : []);
+    const own = judge(planner, concern, hasFailed(need) && absence ? blocking : []);
     const known = absence?.level && planner.plan(absence, absence.level).causes;
     // Beside a standby, a NameNode that is none decides only if its return is the plan.
     const failed = need.name === 'standby' ? plan : blocking;
@@ -84,6 +85,9 @@ export function judgeTakeover(planner: Planner, takeover: Need, filter: ReturnTy
   const head = judged.find(({ standing, causes }) => standing === 'failed' && causes.some((it) => early.includes(it)));
   if (head === undefined) return judged;
   const own = plan.filter((cause) => head.causes.includes(cause));
-  const step = { ...planner.stepOf(own, head.causes, head.concern.purpose), transient: head.step.transient === true };
+  const step = {
+    ...planner.stepOf(own, distinct([...head.alike, ...own]), head.concern.purpose),
+    transient: head.step.transient === true,
+  };
   return [{ ...head, step }, ...judged.filter((each) => each !== head)];
 }

@@ -38,8 +38,9 @@ function lostJournal(need: Need, cluster: Cluster, id?: string): readonly Concer
 /** A ZKFC's session may be on any of the servers, so each link is a risk. The ensemble has a finding of its own. */
 export function sessionConcerns(id: FindingId, need: Need, { needs }: Cluster): readonly Concern[] {
   const linksOf = (servers: readonly Need[]): readonly Need[] => servers.flatMap(({ parts }) => parts.slice(1));
+  const slow = id === 'standby-zkfc' ? ({ condition: 'slow-takeover' } as const) : {};
   const working = need.parts.filter(({ parts }) => parts.slice(0, 1).every(isUsable));
-  if (isUsable(need)) return riskOf(id, linksOf(working).flatMap(obstaclesOf));
+  if (isUsable(need)) return riskOf(id, linksOf(working).flatMap(obstaclesOf), slow);
   if (!isUsable(needs.ensemble()) && !linksOf(need.parts).every(hasFailed)) return [];
   const summary = `${need.roles[0]} ${hasFailed(need) ? 'cannot' : 'may not'} reach a ZooKeeper quorum`;
   return as(id, need, { summary, roles: need.roles, condition: 'zkfc-session-lost', isOverview: true });

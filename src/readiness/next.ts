@@ -24,6 +24,8 @@ export interface Plan {
   /** The members of the smallest sets of repairs that are enough, and the cheapest of those sets, in order. */
   readonly causes: readonly Cause[];
   readonly plan: readonly Cause[];
+  /** The members of those sets that need no other kind of repair. Half of another plan can make things worse. */
+  readonly alike: readonly Cause[];
 }
 
 export class Planner {
@@ -42,12 +44,16 @@ export class Planner {
     const roots = all.map((set) => set.filter(({ isEffect, repair }) => !isEffect && repair.kind !== 'wait'));
     const isNeedless = (own: readonly Cause[]): boolean =>
       roots.some((other) => other.length < own.length && other.every((cause) => own.includes(cause)));
-    const sets = all.filter((_, index) => !isNeedless(roots[index] ?? []));
+    const sets = all.filter((_, index) => level !== 'failed' || !isNeedless(roots[index] ?? []));
     const roles = START_ORDER.flatMap((kind) => this.cluster.ofKind(kind).map(({ id }) => id));
     const rank = ({ type, roles: [id = ''] }: Cause): number => (type === 'state' ? roles.length : roles.indexOf(id));
     const plan = cheapestOf(sets.map((set) => set.toSorted((a, b) => rank(a) - rank(b))));
+    const kinds = ['wait', ...plan.map(({ repair }) => repair.kind)];
+    const alike = membersOf(sets.filter((set) => set.every((it) => it.isEffect || kinds.includes(it.repair.kind))));
+    const causes = membersOf(sets).toSorted((a, b) => rank(a) - rank(b));
     return {
-      causes: membersOf(sets).toSorted((a, b) => rank(a) - rank(b)),
+      causes,
+      alike: causes.filter((cause) => alike.includes(cause)),
       // The repair of storage includes whatever else it needs.
       plan: plan.toSorted((a, b) => Number(b.type === 'storage') - Number(a.type === 'storage')),
     };

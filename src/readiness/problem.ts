@@ -92,7 +92,7 @@ export function problemOf(
   const problem = { level, phrase, role, evidence: [evidence].flat().filter(Boolean) };
   if (!('kind' in cause)) return [{ ...problem, causes: cause, ...more }];
   // A setting is one cause, however many roles run with it.
-  const target = cause.kind === 'advise' && cause.remedyOf ? phrase : statementKey(problem);
+  const target = statementKey({ phrase, role: cause.kind === 'advise' && cause.remedyOf ? '' : role });
   const own: Cause = { type: 'state', target, phrase, role, roles: [role], repair: cause };
   return [{ ...problem, causes: [own], condition: cause.remedyOf, ...more }];
 }

@@ -83,13 +83,12 @@ export function electionProblems(cluster: Cluster, nameNode: RoleState, mayJoin:
     const repair = act(`Add a ZKFC to ${host} in the topology.`);
     return problemOf(nameNode, 'failed', '{} {has|have} no ZKFC', `The topology has no ZKFC on ${host}.`, repair);
   }
-  const isExpected = mayJoin || (nameNode === cluster.active && !hasFailed(cluster.needs.ensemble()));
-  if (cluster.isWatched) return nameNode.answers ? activityProblems(zkfc, nameNode, isExpected) : [];
+  if (cluster.isWatched) return nameNode.answers ? activityProblems(zkfc, nameNode, mayJoin) : [];
   if (!zkfc.answers) return [];
   const storage = storageProblems(cluster, zkfc);
   // An open port proves nothing: that of a frozen process still accepts connections.
   if (isUnreported(zkfc)) return [...storage, ...notObserved(zkfc, 'the election state')];
-  if ((zkfc.inElection && zkfc.hasSession) || !isExpected) return storage;
+  if ((zkfc.inElection && zkfc.hasSession) || !mayJoin) return storage;
   const evidence = `${zkfc.id} has not reported ${zkfc.inElection ? 'a ZooKeeper session' : 'joining the election'}.`;
   const absent = problemOf(
     zkfc,

@@ -9,8 +9,8 @@ import { answerOf, obstaclesOf, type Answer } from '../takeover/tree.js';
 
 export interface RequirementRow {
   readonly depth: number;
-  /** `slow` is a yes with a delay or without redundancy. */
-  readonly answer: Answer | 'slow';
+  /** `slow` is a yes with a delay. `assumed` is a yes that cannot be verified from outside a real cluster. */
+  readonly answer: Answer | 'slow' | 'assumed';
   readonly title: string;
   /** Empty if the rows below it have the evidence. */
   readonly evidence: string;
@@ -61,7 +61,7 @@ function evidenceOf(problems: Problems): readonly string[] {
   return problems.length === 0 ? [] : [`${statementsText(problems)}.`, ...reasons, ...facts];
 }
 
-function leafRow(need: Need, depth: number, { judgements }: Assessment): RequirementRow {
+function leafRow(need: Need, depth: number, { cluster, judgements }: Assessment): RequirementRow {
   const [title = () => need.name, id] = ROWS[need.name] ?? [];
   // Of ZooKeeper's possible leaders, only the best one counts.
   const shown = (need.name === 'ensemble' && need.parts[0]) || need;
@@ -73,10 +73,9 @@ function leafRow(need: Need, depth: number, { judgements }: Assessment): Require
   const unverified = gaps.map(({ problems }) => `Not verified: ${statementsText(problems)}.`);
   const isUnseen = gaps.some(({ standing }) => standing === 'unknown');
   const problems = obstaclesOf(shown);
-  const answer = answerOf(need) !== 'yes' ? answerOf(need) : isUnseen ? 'maybe' : 'yes';
-  const isSlow = answer === 'yes' && problems.length > 0 && need.name !== 'fenced';
+  const holding = isUnseen ? 'maybe' : need.level ? 'slow' : cluster.isWatched && gaps.length > 0 ? 'assumed' : 'yes';
   const evidence = distinct([...count, ...evidenceOf(problems), ...unverified]).join(' ');
-  return { depth, answer: isSlow ? 'slow' : answer, title: title(...need.roles), evidence };
+  return { depth, answer: isUsable(need) ? holding : answerOf(need), title: title(...need.roles), evidence };
 }
 
 /** Nothing is known of a NameNode that does not answer, so only what is known to fail has a row below it. */

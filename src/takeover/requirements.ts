@@ -72,8 +72,9 @@ export function requirementsIn<R extends Role, O extends Obstacle>(world: World<
 
   /** The NameNode's ZKFC runs, checks its health, is in the election, and has a ZooKeeper session. */
   function control(nameNode: R, isFit: boolean): readonly Part[] {
-    const [zkfc, joined] = [world.zkfcOf(nameNode), is('joined', nameNode, isFit && mayHold(ensemble()))];
-    if (zkfc === undefined) return [all('controller', [nameNode], joined)];
+    const zkfc = world.zkfcOf(nameNode);
+    if (zkfc === undefined) return [all('controller', [nameNode], is('joined', nameNode, false))];
+    const joined = is('joined', nameNode, isFit && mayHold(ensemble(), session(zkfc)));
     const checks = is('connected', zkfc, nameNode, 'health');
     return [all('controller', [nameNode, zkfc], running(zkfc), checks, joined), session(zkfc)];
   }

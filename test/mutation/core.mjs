@@ -48,6 +48,7 @@ export const CORE = {
   'src/account': [...ACCOUNTS, ...DRILLS],
   'src/dashboard/history': HISTORY,
   'src/readiness': READINESS,
+  'src/takeover': ['test/takeover', ...READINESS, ...ACCOUNTS],
 };
 
 export const folderOf = (source) => Object.keys(CORE).find((path) => source === path || source.startsWith(`${path}/`));

@@ -35,6 +35,10 @@ test.for([...new Set([...SEEDS, ...HARD_SEEDS, ...WEIGHTED_SEEDS, ...productionS
   async (seed) => {
     const result = await trials.of(seed);
     expect(brokePromise(result), described(result)).toBe(false);
+    const { verdict, findings, unverified } = assessReadiness(result.map, result.state);
+    // The verdict is the tree's value, and the findings must explain it.
+    expect(findings.some(({ severity }) => severity === 'not-ready')).toBe(verdict === 'not-ready');
+    if (verdict !== 'not-ready') expect(unverified.some(({ decisive }) => decisive)).toBe(verdict === 'unknown');
     if (!isWaiting(result)) return;
     await inCase(seed, async ({ arena, injectFaults }) => {
       await injectFaults();
@@ -70,12 +74,12 @@ test('with groups and weights, no verdict is unknown or a false alarm', async ()
 });
 
 test.each([
-  ['safe mode', 'safe-mode', 'if (!safeMode)', 'if (true)'],
-  ['a missing standby', 'succession', "concernOf('no-standby', named,", "((..._) => [])('no-standby', named,"],
-  ["the standby's ZKFC", 'standby', "concernOf('standby-zkfc', [control],", "concernOf('standby-zkfc', [],"],
-  ['a fencing command that fails', 'fencing', 'if (!method.succeeds)', 'if (false)'],
+  ['safe mode', 'readiness/safe-mode', 'if (!safeMode)', 'if (true)'],
+  ['a missing standby', 'takeover/requirements', '[it], running(it), is(', '[it], is('],
+  ["the standby's ZKFC", 'takeover/requirements', 'running(zkfc), checks, joined', 'joined'],
+  ['a fencing command that fails', 'readiness/fencing', 'if (!method.succeeds)', 'if (false)'],
 ])('the oracle catches a model that ignores %s', async (_, file, find, replace) => {
-  const directory = mutated({ file: `readiness/${file}.ts`, find, replace });
+  const directory = mutated({ file: `${file}.ts`, find, replace });
   const { assessReadiness: mutant } = await import(pathToFileURL(join(directory, 'readiness/assess.js')).href);
   for (const { seed, map, state, verdict } of await trials.all([...SEEDS, ...HARD_SEEDS]))
     if (mutant(map, state).verdict !== verdict && brokePromise(await trial(seed, mutant))) return;

@@ -300,8 +300,8 @@ export const FAULTS = [
   {
     name: 'check: safe mode is ignored',
     file: 'src/readiness/safe-mode.ts',
-    find: 'if (!safeMode) return undefined;',
-    replace: 'return undefined;',
+    find: 'if (!safeMode) return [];',
+    replace: 'return [];',
     caughtBy: 'test/readiness/findings.slow.test.ts',
   },
   {

@@ -29,7 +29,7 @@ async function startInVain(arena) {
 
 /** The finding, the steps that cause it while nn1 is active, the verdict's line, and changes to the default cluster. */
 const CASES = [
-  ['no-active', ['kill zkfc', 'kill nn1'], 'not ready: no NameNode is active (zkfc2 is down); nn1 is down'],
+  ['no-active', ['kill zkfc', 'kill nn1'], 'not ready: no NameNode is active (nn1, zkfc1, zkfc2 are down)'],
   ['no-active', [cut('nn1', '*')], 'unknown: nn1 holds the lock but is unreachable'],
   ['no-active', ['pause nn1'], 'unknown: nn1 holds the lock but is paused'],
   ['no-active', [cut('m1', '*')], 'not ready: no active NameNode answers (m1 is isolated)', { zookeepers: 1 }],
@@ -131,6 +131,12 @@ const CASES = [
   ],
   ['not-formatted', ['stop nn2', 'wipe nn2'], 'not ready: no standby (nn2 is not formatted)'],
   ['storage-mismatch', ['kill nn2', 'corrupt nn2', startInVain], 'not ready: no standby (nn2 has no valid fsimage)'],
+  [
+    'observer-blocks-reads',
+    ['haadmin -transitionToObserver --forcemanual nn3', cut('nn3', 'jn1 jn2')],
+    'at risk: nn3 blocks reads (nn3 cannot reach jn1, jn2)',
+    { nameNodes: 3 },
+  ],
 ];
 
 /** A step is a time to wait, a fault, a function, or the arguments of a halab command. */
@@ -165,7 +171,7 @@ function after(steps, shape, work) {
 
 test('every finding has a case: here, in next/causes, in cluster/lasting, in observe or in kerberos.test.ts', () => {
   const elsewhere = ['client-config', 'installation-lost', 'kdc-unavailable', 'stale-keytab', 'settings-differ'];
-  expect([...new Set(CASES.map(([id]) => id)), ...elsewhere]).toEqual(Object.keys(CONDITIONS));
+  expect([...new Set(CASES.map(([id]) => id)), ...elsewhere].sort()).toEqual(Object.keys(CONDITIONS).sort());
 });
 
 test.for(CASES)('%s after %j', ([id, steps, line, shape]) =>

@@ -38,7 +38,7 @@ test('a running KDC adds nothing', () => {
 test.each([
   ['dead', { kdc: DEAD }, [], 'start kdc'],
   ['stopped', { kdc: { ...DEAD, state: 'stopped' } }, [], 'start kdc'],
-  ['paused', { kdc: { ...DEAD, state: 'paused' } }, [], 'resume kdc'],
+  ['paused', { kdc: { ...DEAD, state: 'paused' } }, [], 'heal'],
   ['cut off from the standby', {}, [{ type: 'cut', from: [standby], to: ['kdc'] }], 'heal f1'],
 ])('a KDC that is %s is named, and the failover is not promised', (_name, changes, faults, command) => {
   const readiness = assess(changes, ...faults);
@@ -49,8 +49,8 @@ test.each([
 
 test.each([
   [{ kdc: DEAD }, [], `start kdc ${standby}`],
-  [{ kdc: { ...DEAD, state: 'paused' } }, [], 'resume kdc'],
-  [{}, [stale(standby)], 'heal f1'],
+  [{ kdc: { ...DEAD, state: 'paused' } }, [], 'heal'],
+  [{}, [stale(standby)], 'heal'],
 ])('a daemon that could not log in is not started alone: %j %j', (changes, faults, command) => {
   const { findings } = assess({ ...changes, [standby]: DEAD }, ...faults);
   expect(findings.find(({ id }) => id === 'no-standby').command).toBe(command);

@@ -146,6 +146,7 @@ const furtherEvidence = ({ findings }: FindingGroup, isWatched: boolean): readon
 
 const ANSWER_TONES: Readonly<Record<RequirementRow['answer'], Tone>> = {
   yes: 'good',
+  assumed: 'plain',
   slow: 'warn',
   maybe: 'warn',
   no: 'bad',
@@ -155,7 +156,7 @@ function addRequirements(page: TextPage, rows: readonly RequirementRow[]): void 
   page.gap();
   if (rows.length > 0) page.line(['Requirements', 'strong']);
   for (const { depth, answer, title, evidence } of rows) {
-    const lead = `  ${answer.padEnd(7)}${'  '.repeat(depth)}`;
+    const lead = `  ${answer.padEnd(8)}${'  '.repeat(depth)}`;
     page.paragraph([lead, ANSWER_TONES[answer]], title, evidence && `. ${evidence}`);
   }
 }

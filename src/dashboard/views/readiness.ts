@@ -69,6 +69,7 @@ export function nextStepItems(scene: Scene, group: FindingGroup | undefined, wid
 
 const ANSWER_STYLES: Readonly<Record<RequirementRow['answer'], Style>> = {
   yes: 'good',
+  assumed: 'plain',
   slow: 'wait',
   maybe: 'wait',
   no: 'bad',
@@ -79,7 +80,7 @@ function requirementLines({ history, replay }: Scene, width: number): readonly L
   const { map, status, isRecording } = history;
   if (isRecording || replay?.incident !== undefined || status.probedAt === 0) return [];
   const lines = requirementRows(map, status).flatMap(({ depth, answer, title, evidence }) => {
-    const lead = answer.padEnd(7 + 2 * depth);
+    const lead = answer.padEnd(8 + 2 * depth);
     const text = wrap([span(title), span(evidence && `. ${evidence}`, 'dim')], Math.max(20, width - lead.length));
     return text.map((line, index) => [
       span(index === 0 ? lead : ' '.repeat(lead.length), ANSWER_STYLES[answer]),

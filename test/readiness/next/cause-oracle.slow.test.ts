@@ -17,12 +17,6 @@ const REGRESSIONS = [
   600193, 600221, 702277, 702308, 194497, 194549, 533478, 281872, 470321,
 ];
 
-/**
- * Wrong answers that remain. Here a ZKFC has noticed that its NameNode is paused, but stays in the election while it
- * waits for the thread dump. No observation shows that.
- */
-const KNOWN = { 168322: ['not a cause: nn2 is paused'] };
-
 const seeds = new Set([
   ...seedsOf(1, isExtended ? 100 : 3),
   ...productionSeeds(3),
@@ -33,7 +27,7 @@ const counts = {};
 test.for([...seeds])('seed %i', async (seed) => {
   const result = await causeTrial(seed);
   for (const rule of result.judged) counts[rule] = (counts[rule] ?? 0) + 1;
-  expect(result.errors, JSON.stringify(result)).toEqual(KNOWN[seed] ?? []);
+  expect(result.errors, JSON.stringify(result)).toEqual([]);
 });
 
 afterAll(() => {

@@ -83,9 +83,9 @@ testVerdicts([
     doubt('no-datanode'),
   ],
   [
-    tooFew('dn1 is down; DNS fails for m2'),
+    tooFew('DNS fails for m2; dn1 is down'),
     [shape({ dn: 1 }), dead('dn1'), fault(link('unresolved', 'dn1', 'm2'))],
-    blocking('no-datanode', 'dn1', 'start dn1', { causes: 'down dn1, fault f1' }),
+    blocking('no-datanode', 'dn1', 'heal f1', { causes: 'fault f1, down dn1' }),
   ],
 
   // Only the active lacks them, so a failover would help.
@@ -113,9 +113,9 @@ testVerdicts([
     risk('datanodes-unregistered', 'dn3', undefined, WAIT),
   ],
   [
-    'at risk: dn3 cannot open connections to nn2',
+    'at risk: dn3 cannot open connections to nn2; dn3 is not registered with nn2',
     [unregistered('dn3'), fault(link('refuse', 'dn3', 'nn2'))],
-    risk('datanodes-unregistered', 'nn2', 'heal f1'),
+    risk('datanodes-unregistered', 'dn3', 'heal f1'),
   ],
   [
     'at risk: dn3 is not registered with nn2',

@@ -90,12 +90,12 @@ testVerdicts([
   [
     cannotFence('zkfc2 cannot open connections to sshd on m1'),
     [fencing(SSH), fault(link('refuse', 'zkfc2', 'm1', { port: 22 }))],
-    blocking('fencing', 'nn1', 'heal f1'),
+    blocking('fencing', 'zkfc2', 'heal f1'),
   ],
   [
     'at risk: zkfc2 cannot open connections to sshd on m1',
     [fencing(SSH, TRUE), fault(link('refuse', 'zkfc2', 'm1', { port: 22 }))],
-    risk('fencing', 'nn1', 'heal f1', SLOW),
+    risk('fencing', 'zkfc2', 'heal f1', SLOW),
   ],
   [
     cannotFence('zkfc2 cannot resolve the host of sshd on m1'),
@@ -104,7 +104,7 @@ testVerdicts([
       fault(link('unresolved', 'zkfc2', 'm1')),
       configured('zkfc2', { servers: [{ host: 'm3', port: 2181 }] }),
     ],
-    blocking('fencing', 'nn1', 'heal f1'),
+    blocking('fencing', 'zkfc2', 'heal f1'),
   ],
   [
     'unknown: sshfence needs port 22 of m1, which was not probed',
@@ -113,24 +113,25 @@ testVerdicts([
     risk('journal-degraded', 'jn1', 'start jn1'),
     risk('zookeeper-degraded', 'zk1', 'start zk1'),
     doubt('fencing'),
+    next('start zk1'),
   ],
   [
     'not ready: no NameNode is active (m1 has no power)',
     [fencing(SSH), dead('m1', { powerless: true }), lockHeldBy('nn2')],
     noActive('heal'),
-    blocking('fencing', 'nn1', 'heal'),
     blocking('no-standby', 'nn1', 'heal'),
-    risk('zookeeper-degraded', 'zk1', 'heal'),
+    blocking('fencing', 'nn1 zkfc2', 'heal'),
     risk('journal-degraded', 'jn1', 'heal'),
+    risk('zookeeper-degraded', 'zk1', 'heal'),
   ],
 
   // A former active that runs obeys transitionToStandby.
   [
-    'not ready: no NameNode is active (the fencing command always fails); nn1 is down',
+    'not ready: no NameNode is active (nn1 is down; the fencing command always fails)',
     [VACANT, fencing(FAILS)],
     noActive('start nn1', { nextStep: /nn1 needs no fencing/ }),
-    blocking('fencing', 'zkfc2', undefined, { blocksPromotion: true }),
     blocking('no-standby', 'nn1', 'start nn1'),
+    blocking('fencing', 'nn1 zkfc2', 'start nn1', { blocksPromotion: true }),
   ],
   [
     'not ready: no NameNode is active (a promotion is pending)',
@@ -139,12 +140,12 @@ testVerdicts([
     risk('standby-unhealthy', 'nn1', 'logs nn1'),
   ],
   [
-    'not ready: no NameNode is active (nn1 is unhealthy); zkfc2 cannot fence nn1 (the fencing command always fails)',
+    'not ready: no NameNode is active ' +
+      '(connections are refused between zkfc2 and nn1; nn1 is unhealthy; the fencing command always fails)',
     [DEMOTED, fencing(FAILS), fault(link('refuse', 'zkfc2', 'nn1'))],
-    noActive('logs nn1'),
+    noActive('heal f1'),
+    blocking('fencing', 'nn1 zkfc2', 'heal f1'),
     blocking('standby-unhealthy', 'nn1', 'logs nn1'),
-    blocking('fencing', 'zkfc2', undefined),
-    next('heal f1'),
   ],
   [
     'not ready: no NameNode is active (a promotion is pending)',
@@ -153,11 +154,11 @@ testVerdicts([
     risk('standby-unhealthy', 'nn1', 'logs nn1'),
   ],
   [
-    'not ready: no NameNode is active (the fencing command always fails; the fencing command hangs); nn1 is unhealthy',
+    'not ready: no NameNode is active (the fencing command hangs)',
     [DEMOTED, fencing(FAILS, taking(Infinity))],
     noActive(undefined),
-    blocking('standby-unhealthy', 'nn1', 'logs nn1'),
     blocking('fencing', 'zkfc2', undefined),
+    risk('standby-unhealthy', 'nn1', 'logs nn1'),
   ],
 
   // A ZKFC compares the breadcrumb's IP address and port with those in its own settings.
@@ -197,6 +198,18 @@ testVerdicts([
   ],
   [READY, [set('zkfc1', { config: undefined }), cluster({ breadcrumb: undefined })]],
 ]);
+
+// Every ZKFC checks the breadcrumb, also that of its own NameNode. No timer ends this.
+test.each([
+  ['a port', { host: 'm1', port: 8021 }],
+  ['a host', { host: 'm3', port: 8020 }],
+])('after a change of %s of every NameNode, the step is to reset the election', (_, breadcrumbAddress) => {
+  for (const state of [[set('nn1', { haState: 'STANDBY' }), lockHeldBy(undefined)], VACANT]) {
+    const { next, findings } = readinessAfter(state, cluster({ breadcrumbAddress }));
+    expect(next).toMatchObject({ transient: false, nextStep: expect.stringContaining('reset-election') });
+    expect(findings.map(({ id }) => id)).toContain('breadcrumb-mismatch');
+  }
+});
 
 // A standby that aborts during its promotion leaves its breadcrumb, and then cannot be fenced either.
 test.each([

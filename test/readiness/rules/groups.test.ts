@@ -12,7 +12,7 @@ test.each([
   ['one host', [dead('m2')], ['no-standby journal-degraded zookeeper-degraded']],
   ['two roles', [dead('nn2 jn3')], ['no-standby', 'journal-degraded']],
   ['no known cause', [set('nn2', { health: 'unhealthy', safeMode: true })], ['standby-unhealthy', 'standby-safe-mode']],
-  ['a setting that blocks the promotion', [VACANT, fencing()], ['no-active fencing', 'no-standby']],
+  ['a setting that blocks the promotion', [VACANT, fencing()], ['no-active no-standby fencing']],
 ])('the groups for %s', (_, changes, ids) => {
   const groups = groupsAfter(changes);
   expect(groups.map(({ findings }) => findings.map(({ id }) => id).join(' '))).toEqual(ids);
@@ -40,7 +40,7 @@ test.each([
 
 test.each([
   ['its finding', [dead('nn2')], 'no-standby'],
-  ['the obstacle to a promotion', [VACANT, dead('zkfc2')], 'standby-zkfc'],
+  ['the obstacle to a promotion', [VACANT, dead('jn2 jn3')], 'journal-quorum'],
   ['the storage', [FORMATTED, stopped('nn2'), set('nn2', { stored: {} })], 'not-formatted'],
   ['nothing while waiting helps', [set('nn2', { safeMode: true, safeModeReason: 'starting' })], undefined],
   ['nothing if they are the next step', [fencing()], undefined],
@@ -52,7 +52,11 @@ test.each([
 test('the line counts the reasons that do not fit, and always has the first', () => {
   const readiness = readinessAfter(dead('jn3 zk1 zkfc1'));
   const whole = 'at risk: zkfc1 is down; jn3 is down; zk1 is down';
-  expect([whole.length, whole.length - 1, 1].map((width) => headlineOf(readiness, width))).toEqual([
+  const headlineAt = (width) => {
+    const { line, stated } = headlineOf(readiness, width);
+    return { line, stated: stated.map(({ summary }) => summary) };
+  };
+  expect([whole.length, whole.length - 1, 1].map(headlineAt)).toEqual([
     { line: whole, stated: ['zkfc1 is down', 'jn3 is down', 'zk1 is down'] },
     { line: 'at risk: zkfc1 is down; jn3 is down (+1 more)', stated: ['zkfc1 is down', 'jn3 is down'] },
     { line: 'at risk: zkfc1 is down (+2 more)', stated: ['zkfc1 is down'] },
@@ -62,6 +66,6 @@ test('the line counts the reasons that do not fit, and always has the first', ()
 test('a reason that the first one includes counts as stated', () => {
   const { line, stated } = headlineOf(readinessAfter(VACANT, dead('jn2 jn3 zk1 zk2')), Infinity);
   expect(line).not.toContain('quorum');
-  expect(stated.filter((summary) => summary.includes('quorum'))).toHaveLength(2);
+  expect(stated.filter(({ summary }) => summary.includes('quorum'))).toHaveLength(2);
   expect(headlineOf(readinessAfter(), Infinity).stated).toEqual([]);
 });

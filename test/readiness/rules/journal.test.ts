@@ -129,7 +129,7 @@ testVerdicts([
   [
     noQuorum('jn2 is down; jn3 is paused'),
     [dead('jn2'), paused('jn3'), fault(slowDisk('jn1', 5))],
-    lost('jn2 jn3', 'start jn2', { causes: 'down jn2, paused jn3' }),
+    lost('jn2 jn3', 'resume jn3', { causes: 'down jn2, paused jn3' }),
   ],
   [
     noQuorum('jn2, jn3 cannot write to disk'),
@@ -141,16 +141,21 @@ testVerdicts([
     [fault(disk('readOnlyDisk', 'jn2 jn3'))],
     lost('jn2 jn3', 'heal f1', { condition: 'journal-storage' }),
   ],
-  [noQuorum('jn2, jn3 are down'), [dead('jn2 jn3'), fault(cut('nn2', 'jn1'))], lost('jn2 jn3', 'start jn2 jn3')],
+  [
+    `${noQuorum('jn2, jn3 are down')}; no JournalNode quorum for nn2 (nn2 cannot reach jn1; jn2, jn3 are down)`,
+    [dead('jn2 jn3'), fault(cut('nn2', 'jn1'))],
+    lost('jn2 jn3', 'start jn2 jn3'),
+    blocking('journal-quorum', 'jn1 jn2 jn3', 'heal f1'),
+  ],
   [
     noQuorum('jn2 is down; jn3 is starting'),
     [dead('jn2'), silent('jn3', { uptimeMs: 1 })],
     lost('jn2 jn3', undefined, WAIT),
   ],
   [
-    noQuorum('jn1 is unreachable; jn2, jn3 are down'),
+    noQuorum('jn2, jn3 are down'),
     [silent('jn1'), fault(cut('clients', 'jn1')), dead('jn2 jn3')],
-    lost('jn1 jn2 jn3', 'start jn2 jn3', { causes: 'down jn2, down jn3, fault f1' }),
+    lost('jn2 jn3', 'start jn2 jn3', { causes: 'down jn2, down jn3' }),
   ],
   [
     noQuorum('jn1 is paused; jn2, jn3 cannot write to disk'),
@@ -249,10 +254,10 @@ testVerdicts([
     blocking('journal-quorum', 'jn2 jn3', 'heal f1'),
   ],
   [
-    'not ready: no JournalNode quorum for nn2 (nn2 cannot reach jn2, jn3); nn2 is in safe mode',
+    'not ready: no JournalNode quorum for nn2 (the link is cut between nn2 and jn2, jn3)',
     [fault(cut('nn2', 'jn2 jn3')), set('nn2', { safeMode: true, safeModeReason: 'starting' })],
     blocking('journal-quorum', 'jn2 jn3', 'heal f1'),
-    blocking('standby-safe-mode', 'nn2', undefined, WAIT),
+    blocking('standby-safe-mode', 'nn2', 'heal f1'),
   ],
   [
     'not ready: no JournalNode quorum for nn2 (nn2 cannot open connections to jn2, jn3)',
@@ -286,20 +291,22 @@ testVerdicts([
     risk('no-standby', 'nn1', 'start nn1'),
   ],
   [
-    'not ready: no NameNode is active (jn2, jn3, zkfc2 are down); nn1 is down',
+    'not ready: no NameNode is active (jn2, jn3, nn1, zkfc1, zkfc2 are down)',
     [VACANT, dead('jn2 jn3 zkfc1 zkfc2')],
-    noActive('start jn2 jn3'),
+    noActive('start jn2 jn3 nn1 zkfc1 zkfc2'),
     lost('jn2 jn3', 'start jn2 jn3'),
     blocking('standby-zkfc', 'zkfc2', 'start zkfc2'),
-    blocking('no-standby', 'nn1', 'start nn1'),
+    blocking('standby-zkfc', 'zkfc1', 'start zkfc1'),
+    risk('no-standby', 'nn1', 'start nn1'),
   ],
   [
-    'not ready: no NameNode is active (jn2, jn3 are down; the link is cut between nn2 and jn1); nn1 is down',
+    'not ready: no NameNode is active (the link is cut between nn2 and jn1; jn2, jn3, nn1, zkfc1 are down)',
     [VACANT, dead('jn2 jn3 zkfc1'), fault(cut('nn2', 'jn1'))],
-    noActive('start jn2 jn3'),
+    noActive('heal f1'),
     lost('jn2 jn3', 'start jn2 jn3'),
-    blocking('journal-quorum', 'jn1 jn2 jn3', 'start jn2 jn3'),
-    blocking('no-standby', 'nn1', 'start nn1'),
+    blocking('standby-zkfc', 'zkfc1', 'start zkfc1'),
+    blocking('journal-quorum', 'jn1 jn2 jn3', 'heal f1'),
+    risk('no-standby', 'nn1', 'start nn1'),
   ],
   [
     'not ready: no NameNode is active (nn1 is down)',
@@ -369,16 +376,20 @@ testVerdicts([
     blocking('no-standby', 'nn2', undefined, DECISION),
   ],
   [
-    `not ready: no standby (${MISSING})`,
+    `not ready: no standby (${MISSING}); zkfc2 cannot reach nn2 (nn2 is isolated)`,
     [dead('nn2'), fault(cut('nn2')), stored('nn2', { missingTxid: '11' })],
     blocking('no-standby', 'nn2', undefined, DECISION),
+    blocking('standby-zkfc', 'nn2', 'heal f1'),
+    blocking('journal-quorum', 'jn1 jn2 jn3', 'heal f1'),
+    blocking('standby-unreachable', 'nn2', 'heal f1'),
+    blocking('no-datanode', 'dn1 dn2 dn3', 'heal f1'),
   ],
   [
-    `not ready: no NameNode is active (nn1 is down); ${MISSING}`,
+    `not ready: no NameNode is active (nn1 is down; ${MISSING})`,
     [VACANT, stored('nn2', { missingTxid: '21' })],
     noActive('start nn1'),
-    blocking('edits-gap', 'nn2', undefined, { ...DECISION, evidence: /21/ }),
     blocking('no-standby', 'nn1', 'start nn1'),
+    blocking('edits-gap', 'nn2', undefined, { ...DECISION, evidence: /21/ }),
   ],
   [
     'not ready: no NameNode is active (nn1 is down)',
@@ -387,11 +398,11 @@ testVerdicts([
     risk('no-standby', 'nn1', 'start nn1'),
   ],
   [
-    `not ready: no NameNode is active (nn1 is down); ${MISSING}`,
+    `not ready: no NameNode is active (nn1 is down; ${MISSING})`,
     [VACANT, stored('nn2', { missingTxid: '21' }), configured('nn2', { tailsInProgress: true })],
     noActive('start nn1'),
-    blocking('edits-gap', 'nn2', undefined, { ...DECISION, nextStep: /JournalNodes' memory/ }),
     blocking('no-standby', 'nn1', 'start nn1'),
+    blocking('edits-gap', 'nn2', undefined, { ...DECISION, nextStep: /JournalNodes' memory/ }),
   ],
   [READY, [stored('nn2', { missingTxid: '21' })]],
 
@@ -439,10 +450,12 @@ testVerdicts([
   ],
   // The safe mode of a start ends with the first read, so waiting for it is no advice here.
   [
-    LISTS_OTHERS,
+    `${LISTS_OTHERS}; nn2 is in safe mode`,
     [OTHERS, set('nn2', { safeMode: true, safeModeReason: 'starting' })],
     blocking('journal-quorum', 'm4:8485 m5:8485', undefined),
+    blocking('standby-safe-mode', 'nn2', undefined, { nextStep: /restart nn2/ }),
     differs,
+    doubt('journal-unresolved'),
   ],
   [
     `${LISTS_OTHERS}; nn2 is in safe mode`,
@@ -450,6 +463,7 @@ testVerdicts([
     blocking('journal-quorum', 'm4:8485 m5:8485', undefined),
     blocking('standby-safe-mode', 'nn2', undefined),
     differs,
+    doubt('journal-unresolved'),
   ],
   [
     'not ready: nn2 is in safe mode',
@@ -464,17 +478,44 @@ testVerdicts([
     doubt('journal-unresolved'),
   ],
   [
-    `at risk: nn2 lists m4:8485, where the active writes no edits; ${DIFFERS}`,
+    'at risk: m4:8485 is not among the watched JournalNodes; ' +
+      `nn2 lists m4:8485, where the active writes no edits; ${DIFFERS}`,
     [DIFFERING, listing('nn2', 'm1 m2 m4'), cluster({ resolvedHosts: { m4: ['192.0.2.4'] } })],
     risk('journal-degraded', 'm4:8485', undefined),
     differs,
   ],
   [
-    'unknown: a majority of the JournalNodes does not answer (m4:8485, m5:8485 are not among the watched JournalNodes)',
+    'unknown: a majority of the JournalNodes does not answer (m4:8485, m5:8485 are not among the watched JournalNodes)' +
+      '; nn2 needs m4:8485, m5:8485, which this machine cannot resolve',
     [DIFFERING, listing('namenode', 'm1 m4 m5')],
     differs,
     doubt('journal-quorum'),
+    doubt('journal-unresolved'),
   ],
+]);
+
+// An observer does not matter to a failover, but clients wait for it.
+const OBSERVER = [shape({ nn: 3, zkfc: 3 }), set('nn3', { haState: 'OBSERVER' })];
+const blocksReads = (roles, command) => risk('observer-blocks-reads', roles, command, { consequence: /sent to nn3/ });
+
+testVerdicts([
+  [
+    'at risk: nn3 blocks reads (nn3 cannot reach jn1, jn2)',
+    [OBSERVER, fault(cut('nn3', 'jn1 jn2'))],
+    blocksReads('jn1 jn2', 'heal f1'),
+  ],
+  [
+    'at risk: nn3 blocks reads (nn3 is held in the state unresponsive)',
+    [OBSERVER, fault({ type: 'hold', state: 'unresponsive', on: ['nn3'] })],
+    blocksReads('nn3', 'heal f1'),
+  ],
+  [
+    'at risk: nn3 blocks reads (nn3 gets no answer from the JournalNodes)',
+    [watched({ nn: 3, zkfc: 3 }), set('nn3', { haState: 'OBSERVER', tailing: { listingMs: 20_000 } })],
+    blocksReads('nn3', undefined),
+  ],
+  [READY, [OBSERVER, fault(cut('nn3', 'jn1'))]],
+  [noQuorum('jn2, jn3 are down'), [OBSERVER, dead('jn2 jn3')], lost('jn2 jn3', 'start jn2 jn3')],
 ]);
 
 test.each([

@@ -119,12 +119,7 @@ test.each([
 ])('a role that aborted because of %s', (_, changes, command, causes) => expectStep(changes, command, causes));
 
 test.each([
-  [
-    'has a full disk',
-    [dead('nn2'), fault(disk('fullDisk', 'nn2'))],
-    'heal f1',
-    '(the disk is full on nn2; nn2 is down)',
-  ],
+  ['has a full disk', [dead('nn2'), fault(disk('fullDisk', 'nn2'))], 'heal', '(the disk is full on nn2; nn2 is down)'],
   ['has a slow disk', [dead('nn2'), fault(slowDisk('nn2', 5))], 'start nn2', '(nn2 is down)'],
   ['is isolated', [dead('nn2'), fault(cut('nn2'))], 'heal', '(nn2 is isolated; nn2 is down)'],
   [
@@ -138,15 +133,15 @@ test.each([
   ['is not a ZKFC', [dead('zkfc1 nn2'), cluster({ breadcrumb: undefined })], 'start nn2', 'nn2 is down'],
   ['could log in', [KDC, dead('nn2')], 'start nn2', 'nn2 is down'],
   ['needs the KDC started', [KDC, dead('kdc nn2')], 'start kdc nn2', 'no standby (kdc, nn2 are down)'],
-  ['needs the KDC resumed', [KDC, paused('kdc'), dead('nn2')], 'resume kdc', 'no standby (nn2 is down)'],
-  ['is refused by the KDC', [KDC, fault(link('refuse', 'nn2', 'kdc')), dead('nn2')], 'heal f1', 'no standby'],
+  ['needs the KDC resumed', [KDC, paused('kdc'), dead('nn2')], 'heal', 'no standby (kdc is paused; nn2 is down)'],
+  ['is refused by the KDC', [KDC, fault(link('refuse', 'nn2', 'kdc')), dead('nn2')], 'heal', 'no standby'],
   [
     'has a slow link to the KDC',
     [KDC, fault(link('delay', 'nn2', 'kdc', { delayMs: 5 })), dead('nn2')],
     'start nn2',
     'no standby',
   ],
-  ['has a stale keytab', [KDC, staleKeytab('nn2'), dead('nn2')], 'heal f1', 'not ready'],
+  ['has a stale keytab', [KDC, staleKeytab('nn2'), dead('nn2')], 'heal', 'not ready'],
   ['uses no keytab', [KDC, staleKeytab('zk1'), dead('zk1')], 'start zk1', 'at risk: zk1 is down'],
   ['has valid files', [dead('nn2'), invalid('m3')], 'start nn2', 'nn2 is down'],
   ['has invalid files', [dead('nn2'), invalid('m2')], undefined, 'nn2 is down'],
@@ -163,7 +158,8 @@ test('the step names the invalid files, and only those of a host on which a role
 
 test.each([
   ['nothing else is wrong', [STARTING], undefined],
-  ['a lasting fault may prolong it', [STARTING, UNRELATED], 'heal f1'],
+  ['a lasting fault of that role may prolong it', [STARTING, fault(slowDisk('nn2', 1))], 'heal f1'],
+  ['a lasting fault affects only another role', [STARTING, UNRELATED], undefined],
   ['a fault ends by itself', [STARTING, fault(slowDisk('dn1', 1), { untilMs: NOW_MS + 1 })], undefined],
   ['another role is down', [STARTING, dead('jn3')], undefined],
   ['it is for a failover that no fault affects', [VACANT, UNRELATED], undefined],
@@ -177,10 +173,15 @@ test.each([
 });
 
 test.each([
-  ['a repair precedes reading a log', [set('nn2', { health: 'unhealthy' }), dead('jn3')], 'start jn3'],
-  ['a repair precedes advice without a command', [fencing(FAILS), dead('jn3')], 'start jn3'],
+  [
+    'the log of the headline precedes the repair of a risk',
+    [set('nn2', { health: 'unhealthy' }), dead('jn3')],
+    'logs nn2',
+  ],
+  ['advice for the headline precedes the repair of a risk', [fencing(FAILS), dead('jn3')], undefined],
+  ['among risks, a repair precedes advice', [fencing({ type: 'ssh', port: 22 }), paused('dn3')], 'resume dn3'],
   ['a decision precedes a repair', [aborted('nn2', 'edits-gap'), dead('jn3')], undefined],
-  ['a finding precedes a doubt', [dead('jn3'), fault(slowDisk('nn2', 5000))], 'start jn3'],
+  ['the doubt in the headline precedes a risk', [dead('jn3'), fault(slowDisk('nn2', 5000))], 'heal f1'],
 ])('%s', (_, changes, command) => {
   expect(readinessAfter(changes).next.command).toBe(command);
 });
@@ -190,19 +191,29 @@ test('there is no step for a doubt that has no remedy', () => {
 });
 
 test.each([
-  ['both quorums are lost', [VACANT, dead('jn2 jn3 zk1 zk2')], 'start jn2 jn3', 'active (jn2, jn3, zk1, zk2 are down)'],
-  ['the standby would only lack DataNodes', [VACANT, dead('zkfc2 datanode')], 'start zkfc2', 'active (zkfc2 is down)'],
+  [
+    'both quorums are lost',
+    [VACANT, dead('jn2 jn3 zk1 zk2')],
+    'start jn2 jn3 zk1 zk2',
+    'active (jn2, jn3, zk1, zk2 are down)',
+  ],
+  [
+    'the standby would only lack DataNodes',
+    [VACANT, dead('zkfc2 datanode')],
+    'start nn1 zkfc2',
+    'active (nn1, zkfc2 are down)',
+  ],
   [
     'the other NameNode needs fewer repairs',
     [VACANT, dead('zkfc2'), fault(disk('readOnlyDisk', 'nn2'))],
     'start nn1',
-    'active (nn1 is down)',
+    'active (the disk is read-only on nn2; nn1, zkfc2 are down)',
   ],
   [
     'a NameNode that runs is closer than one that is down',
     [VACANT, fault(disk('readOnlyDisk', 'nn2'))],
     'heal f1',
-    'active (the disk is read-only on nn2)',
+    'active (the disk is read-only on nn2; nn1 is down)',
   ],
   [
     'a NameNode that is down is closer than an observer',
@@ -210,18 +221,23 @@ test.each([
     'start nn1',
     'active (nn1 is down)',
   ],
-  ['only one NameNode can simply be started', [VACANT, dead('nn2 zkfc1')], 'start nn2', 'active (nn2 is down)'],
+  [
+    'one start serves either NameNode',
+    [VACANT, dead('nn2 zkfc1')],
+    'start nn1 nn2 zkfc1',
+    'active (nn1, nn2, zkfc1 are down)',
+  ],
   [
     'a wait and a lasting fault block it',
     [VACANT, dead('zkfc1 zkfc2'), set('zookeeper', { mode: 'looking' })],
-    'start zkfc2',
-    'active (zkfc2 is down)',
+    'start nn1 zkfc1 zkfc2',
+    'active (nn1, zkfc1, zkfc2 are down)',
   ],
   [
     'only a wait blocks it',
     [VACANT, set('zookeeper', { mode: 'looking' })],
     undefined,
-    'active (zk1, zk2, zk3 are looking for a leader)',
+    'active (ZooKeeper has no leader)',
   ],
   [
     'one fault makes a paused JournalNode irrelevant',
@@ -229,12 +245,17 @@ test.each([
     'heal f1',
     'active (the disk is full on jn1, jn2, jn3)',
   ],
-  ['a host brings back the quorum too', [dead('m1 m2'), lockHeldBy(undefined)], 'start m1 m2', 'active (m1 is down)'],
+  [
+    'a host brings back the quorum too',
+    [dead('m1 m2'), lockHeldBy(undefined)],
+    'start m1 m2',
+    'active (m1, m2 are down)',
+  ],
   [
     'a lost quorum hides a cut link',
     [VACANT, dead('jn2 jn3'), fault(cut('nn2', 'jn1 jn2 jn3')), dead('zkfc1')],
-    'start jn2 jn3',
-    'jn2, jn3 are down',
+    'heal f1',
+    'the link is cut between nn2 and jn1, jn2, jn3; jn2, jn3',
   ],
   [
     'storage is repaired before a quorum is started',
@@ -252,7 +273,7 @@ test.each([
     'haadmin cannot resolve the standby',
     [MANUAL, dead('nn1'), fault(link('unresolved', 'clients', 'm2'))],
     'heal f1',
-    'active (DNS fails for m2)',
+    'active (DNS fails for m2; nn1 is down; failover is manual)',
   ],
   [
     'its ZKFC needs no link from the clients',

@@ -1,6 +1,8 @@
 /** Findings about files and settings: those of a lab's hosts, and those on which a real cluster's NameNodes differ. */
 import { describe, expect, test } from 'vitest';
-import { typedLines, withTypedCommands } from '../../../src/readiness/setup.js';
+import { act, readLog, repairOf, runOn } from '../../../src/readiness/repair.js';
+import { typedCommandsOf, typedLines } from '../../../src/readiness/setup.js';
+import { rolesOf } from '../../../src/observe/cluster-state.js';
 import { ALL_HOSTS, cluster, dead, readinessAfter, stateAfter, stopped, VACANT, WATCHED } from './states.js';
 import { blocking, doubt, READY, risk, testVerdicts } from './verdicts.js';
 
@@ -18,6 +20,11 @@ const differing = (more) => [
   }),
 ];
 const differs = (more, roles = 'nn2') => risk('settings-differ', roles, undefined, more);
+const on = (kind, ids) =>
+  repairOf(
+    kind,
+    ids.split(' ').map((id) => ({ id })),
+  );
 const DIFFERS = `at risk: nn2 runs with another ${KEY}`;
 const installation = (how) => cluster({ lostInstallations: [{ root: '/opt/halab', how }] });
 const clients = (nameservice, condition) =>
@@ -156,26 +163,26 @@ describe('in a build by hand', () => {
   const daemon = (verb, kind) => `hdfs --daemon ${verb} ${kind}`;
 
   test.each([
-    ['start jn2 jn3 nn1', [`On m2, m3: ${daemon('start', 'journalnode')}`]],
+    [on('start', 'jn2 jn3 nn1'), [`On m2, m3: ${daemon('start', 'journalnode')}`]],
     [
-      'start m2',
+      on('start', 'm2'),
       [
         'On m2: zkServer.sh start',
         ...['journalnode', 'namenode', 'zkfc', 'datanode'].map((kind) => `On m2: ${daemon('start', kind)}`),
       ],
     ],
-    ['stop nn1 zk1', ['On m1: zkServer.sh stop', `On m1: ${daemon('stop', 'namenode')}`]],
+    [on('stop', 'nn1 zk1'), ['On m1: zkServer.sh stop', `On m1: ${daemon('stop', 'namenode')}`]],
     [
-      'restart nn1 zk1',
+      on('restart', 'nn1 zk1'),
       ['On m1: zkServer.sh restart', `On m1: ${daemon('stop', 'namenode')}; ${daemon('start', 'namenode')}`],
     ],
-    ['shell m2 -- hdfs namenode -format', ['On m2: hdfs namenode -format']],
-    ['start jn3 zk2', ['On m2: zkServer.sh start', `On m3: ${daemon('start', 'journalnode')}`]],
-    ['shell m2', []],
-    ['logs nn1', []],
-    [undefined, []],
-  ])("the step `%s` has Apache's commands", (command, lines) => {
-    const { typed } = withTypedCommands(stateAfter(dead('m2 jn3')).state, { command });
+    [runOn({ host: 'm2' }, 'Format it.', 'hdfs namenode -format'), ['On m2: hdfs namenode -format']],
+    [on('start', 'jn3 zk2'), ['On m2: zkServer.sh start', `On m3: ${daemon('start', 'journalnode')}`]],
+    [on('resume', 'm2'), []],
+    [readLog({ id: 'nn1' }), []],
+    [act('Edit the file.'), []],
+  ])("step %# has Apache's commands", (step, lines) => {
+    const { typed } = typedCommandsOf({ everyRole: rolesOf(stateAfter(dead('m2 jn3')).state), isByHand: true }, step);
     expect(typedLines(typed)).toEqual(lines);
     expect(typed === undefined).toBe(lines.length === 0);
   });

@@ -103,14 +103,14 @@ testVerdicts([
     blocking('no-standby', 'nn2', 'heal f1'),
   ],
   [
-    noStandby('nn2 is down; the state startup is held on nn2'),
+    noStandby('the state startup is held on nn2; nn2 is down'),
     [dead('nn2'), fault(hold('startup', 'nn2'))],
-    blocking('no-standby', 'nn2', 'start nn2', { causes: 'down nn2, fault f1' }),
+    blocking('no-standby', 'nn2', 'heal f1', { causes: 'fault f1, down nn2' }),
   ],
   [
-    noStandby('nn2 is paused; the state startup is held on nn2'),
+    noStandby('the state startup is held on nn2; nn2 is paused'),
     [paused('nn2'), fault(hold('startup', 'nn2'))],
-    blocking('no-standby', 'nn2', 'heal', { causes: 'paused nn2, fault f1' }),
+    blocking('no-standby', 'nn2', 'heal f1', { causes: 'fault f1, paused nn2' }),
   ],
 
   // Its health.
@@ -158,7 +158,7 @@ testVerdicts([
   [
     'unknown: the cached metrics of nn2 did not change in 70 s',
     [WATCHED, set('nn2', { health: undefined, hasUnchangedCounters: true })],
-    doubt('standby-zkfc'),
+    doubt('standby-unhealthy'),
     next(undefined, /--wait/),
   ],
   [
@@ -333,7 +333,7 @@ testVerdicts([
     `${SAFE} (connections are refused between dn1 and nn2)`,
     [safe('block-reports'), unreported('dn1'), fault(link('refuse', 'dn1', 'nn2'))],
     inSafeMode('heal f1'),
-    risk('datanodes-unregistered', 'nn2', 'heal f1'),
+    risk('datanodes-unregistered', 'dn1', 'heal f1'),
   ],
   [SAFE, [WATCHED, safe('block-reports')], inSafeMode(undefined, REPORTS)],
   [SAFE, [WATCHED, safe('manual')], inSafeMode(undefined, { condition: 'safe-mode', nextStep: /leave-safe-mode/ })],

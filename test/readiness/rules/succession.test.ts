@@ -1,7 +1,7 @@
 /** The verdict with two standbys, of which either may win the election. */
 import { cut, disk, slowDisk } from '../../account/sequences.js';
 import { configured, dead, fault, lockHeldBy, set, silent, THREE_NAMENODES, TRUE, VACANT } from './states.js';
-import { blocking, doubt, NO_WRITES, READY, risk, testVerdicts, WAIT } from './verdicts.js';
+import { blocking, doubt, next, NO_WRITES, READY, risk, testVerdicts, WAIT } from './verdicts.js';
 
 const three = (...changes) => [THREE_NAMENODES, changes];
 const SAFE = { safeMode: true, safeModeReason: 'starting' };
@@ -32,15 +32,15 @@ testVerdicts([
     blocking('no-standby', 'nn2 nn3', 'start nn2 nn3'),
   ],
   [
-    'not ready: no standby (nn3 is down; nn2 is in the observer state)',
+    'not ready: no standby (nn3 is down)',
     three(dead('nn3'), set('nn2', { haState: 'OBSERVER' })),
-    blocking('no-standby', 'nn3 nn2', 'start nn3'),
+    blocking('no-standby', 'nn3', 'start nn3'),
   ],
   [
-    'not ready: zkfc2 is down; nn3 is down',
+    'not ready: zkfc2 is down',
     three(dead('zkfc2 nn3')),
     blocking('standby-zkfc', 'zkfc2', 'start zkfc2'),
-    blocking('no-standby', 'nn3', 'start nn3'),
+    risk('no-standby', 'nn3', 'start nn3'),
   ],
   ['unknown: nn3 is not responding', three(silent('nn3')), doubt('no-standby')],
 
@@ -74,10 +74,19 @@ testVerdicts([
   ],
   // After a failed promotion, the next winner has to fence the loser.
   [
-    "unknown: the breadcrumb's address is not the one that zkfc2 expects",
+    'unknown: nn3 may win the election and fail, and nn2 may be unable to fence it',
     three(fault(disk('readOnlyDisk', 'nn3')), configured('zkfc2', { nameNodes: { nn1: { host: 'm1', port: 8020 } } })),
     risk('standby-storage', 'nn3', 'heal f1'),
-    doubt('breadcrumb-mismatch'),
+    doubt('fencing'),
+  ],
+
+  // The doubt about one standby decides while the other is only starting.
+  [
+    'unknown: nn2 has a slow disk',
+    three(silent('nn3', { uptimeMs: 100 }), fault(slowDisk('nn2', 5000))),
+    risk('no-standby', 'nn3', undefined, WAIT),
+    doubt('standby-storage'),
+    next('heal f1'),
   ],
 
   // Starting another NameNode is no remedy for what it would lack too.
@@ -88,17 +97,17 @@ testVerdicts([
     risk('no-standby', 'nn3', 'start nn3'),
   ],
   [
-    'not ready: nn2 is in safe mode; too few DataNodes (dn1, dn2, dn3 are down); nn3 is down',
+    'not ready: too few DataNodes (dn1, dn2, dn3 are down); nn2 is in safe mode',
     three(dead('nn3 datanode'), set('nn2', SAFE)),
-    blocking('standby-safe-mode', 'nn2', undefined, WAIT),
     blocking('no-datanode', 'dn1 dn2 dn3', 'start dn1 dn2 dn3'),
-    blocking('no-standby', 'nn3', 'start nn3'),
+    blocking('standby-safe-mode', 'nn2', undefined, WAIT),
+    risk('no-standby', 'nn3', 'start nn3'),
   ],
   [
-    'not ready: nn2 cannot write to disk; fsync fails on nn3; nn3 is down',
+    'not ready: nn2 cannot write to disk',
     three(dead('nn3'), fault(disk('readOnlyDisk', 'nn2')), fault(disk('failingSync', 'nn3'))),
     blocking('standby-storage', 'nn2', 'heal f1'),
-    blocking('no-standby', 'nn3', 'heal f2'),
+    risk('no-standby', 'nn3', 'heal f2'),
   ],
 
   // No other standby gets a turn while the lock's holder is stuck.
@@ -107,28 +116,28 @@ testVerdicts([
     three(VACANT, lockHeldBy('nn2'), configured('zkfc2', { fencing: [FAILS] })),
     noActive(undefined, WAIT),
     LOST_NN1,
-    risk('fencing', 'zkfc2', undefined),
+    risk('fencing', 'nn1 zkfc2', 'start nn1'),
   ],
   [
     'not ready: no NameNode is active (nn1 is down)',
     three(VACANT, configured('zkfc2', { fencing: [HANGS] })),
     noActive(undefined, WAIT),
     LOST_NN1,
-    risk('fencing', 'zkfc2', undefined),
+    risk('fencing', 'nn1 zkfc2', undefined),
+    doubt('no-standby'),
   ],
   [
-    'not ready: no NameNode is active (the fencing command hangs); nn1 is down',
+    'not ready: no NameNode is active (the fencing command hangs)',
     three(VACANT, lockHeldBy('nn2'), configured('zkfc2', { fencing: [HANGS, TRUE] })),
     noActive(undefined, { otherCauses: ['the fencing command hangs'] }),
-    blocking('fencing', 'zkfc2', undefined),
-    blocking('no-standby', 'nn1', 'start nn1'),
-    doubt('fencing'),
+    blocking('fencing', 'nn1 zkfc2', undefined),
+    LOST_NN1,
   ],
   [
-    'not ready: no NameNode is active (the link is cut between zkfc2 and nn2); nn1 is down',
+    'not ready: no NameNode is active (the link is cut between zkfc2 and nn2)',
     three(VACANT, lockHeldBy('nn2'), fault(cut('zkfc2', 'nn2'))),
     noActive('heal f1'),
     blocking('standby-zkfc', 'nn2', 'heal f1'),
-    blocking('no-standby', 'nn1', 'start nn1'),
+    LOST_NN1,
   ],
 ]);

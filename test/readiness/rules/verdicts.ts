@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { conditionOf } from '../../../src/conditions/catalogue.js';
 import { CONDITIONS } from '../../../src/readiness/conditions.js';
+import { reasonSentences } from '../../../src/readiness/findings.js';
 import { readinessLine } from '../../../src/readiness/text.js';
 import { readinessAfter } from './states.js';
 
@@ -32,8 +33,11 @@ export const DECISION = { needsDecision: true };
 
 const refOf = ({ id, variant }) => (variant === null ? id : `${id}/${variant}`);
 
+const whyOf = ({ reasons }) => reasons && reasonSentences(reasons).join(' ');
+
 const comparable = ({ roles, condition, rootCauses, needsDecision, cure, ...rest }) => ({
   ...rest,
+  why: whyOf(rest),
   roles: roles.join(' '),
   condition: refOf(condition),
   causes: rootCauses.map(({ type, target }) => `${type} ${target}`).join(', '),
@@ -48,9 +52,9 @@ const SENTENCES = /\.$/;
 
 /** The texts that are incomplete, whatever their wording is. */
 export function defectsOf({ findings, unverified }) {
-  const texts = findings.flatMap(({ summary, evidence, consequence, nextStep, why, command, rootCauses, cure }) => [
+  const texts = findings.flatMap(({ summary, evidence, consequence, nextStep, reasons, command, rootCauses, cure }) => [
     ...[summary, command, cure?.discards, ...rootCauses.map((each) => each.summary)].map((text) => [text, /./]),
-    ...[evidence, consequence, nextStep, why, cure?.nextStep].map((text) => [text, SENTENCES]),
+    ...[evidence, consequence, nextStep, whyOf({ reasons }), cure?.nextStep].map((text) => [text, SENTENCES]),
   ]);
   return [...texts, ...unverified.map(({ summary = '' }) => [summary, /./])]
     .filter(([text, form]) => text !== undefined && (DEFECT.test(text) || !form.test(text)))

@@ -68,7 +68,7 @@ testVerdicts([
     blocking('zookeeper-quorum', 'zk2 zk3', 'heal f1', { evidence: /f1/ }),
   ],
   [
-    noQuorum('zk2, zk3 cannot open connections to zk1'),
+    noQuorum('zk2, zk3 cannot open connections to zk1; zk2, zk3 are looking for a leader'),
     [looking(ALL), fault(link('refuse', ALL, ALL, { port: 3888 }))],
     blocking('zookeeper-quorum', 'zk2 zk3', 'heal f1'),
   ],
@@ -164,12 +164,12 @@ testVerdicts([
     doubt('zookeeper-quorum'),
   ],
   [
-    noQuorum('zk1 is down; zk2 is not responding; zk3 is looking for a leader'),
+    noQuorum('zk1 is down; zk3 is looking for a leader'),
     [WATCHED, refusing('zk1'), hanging('zk2'), looking('zk3')],
-    blocking('zookeeper-quorum', ALL, undefined, { nextStep: /^Start zk1/ }),
+    blocking('zookeeper-quorum', 'zk1 zk3', undefined, { nextStep: /^Start zk1/ }),
   ],
   [
-    'unknown: zk1, zk2, zk3 are down',
+    `${MOST_SILENT} (zk1, zk2, zk3 are down)`,
     [WATCHED, refusing(ALL), set('nn1', { quorumAddresses: 7 })],
     doubt('zookeeper-quorum'),
   ],
