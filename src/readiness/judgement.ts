@@ -69,16 +69,22 @@ export function repeatFilter(): (judgement: Judgement) => readonly Judgement[] {
 export function judgeTakeover(planner: Planner, takeover: Need, filter: ReturnType<typeof repeatFilter>): Judgement[] {
   const { causes: blocking, plan } = planner.plan(takeover, 'failed');
   const doubtful = planner.plan(takeover, 'unknown').causes.filter((cause) => !blocking.includes(cause));
-  const judged = takeoverConcerns(planner.cluster, takeover).flatMap(({ absence, ...concern }) => {
+  const all = takeoverConcerns(planner.cluster, takeover).flatMap(({ absence, ...concern }) => {
     const { need } = concern;
     const own = judge(planner, concern, hasFailed(need) && absence ? blocking : []);
     const known = absence?.level && planner.plan(absence, absence.level).causes;
     // Beside a standby, a NameNode that is none decides only if its return is the plan.
     const failed = need.name === 'standby' ? plan : blocking;
     const decisive = hasFailed(need) ? failed : need.level === 'unknown' && !known ? doubtful : [];
-    if (own.causes.some((cause) => decisive.includes(cause) && !known?.includes(cause))) return filter(own);
+    if (own.causes.some((cause) => decisive.includes(cause) && !known?.includes(cause))) return [own];
     if (known !== undefined || need.name === 'fairTurn' || need.name === 'outlasts') return [];
-    return filter({ ...own, standing: own.problems.some(({ role }) => role !== '') ? 'degraded' : 'unchecked' });
+    return [{ ...own, standing: own.problems.some(({ role }) => role !== '') ? 'degraded' : 'unchecked' } as const];
+  });
+  // A finding that two standbys share remains until the causes of both are repaired.
+  const keyOf = ({ standing, problems }: Judgement): string => [standing, ...problems.map(statementKey)].join();
+  const judged = all.flatMap((each) => {
+    const same = all.filter((other) => keyOf(other) === keyOf(each));
+    return filter({ ...each, causes: distinct(same.flatMap(({ causes }) => causes)) });
   });
   // The part with which the cheapest plan can begin comes first, and gets that plan's step.
   const early = plan.filter((cause, index) => index === 0 || plan.slice(0, index + 1).every(isRemovable));

@@ -117,10 +117,7 @@ test.for([
   [['pause jn1'], 'at risk: jn1 is not responding'],
   [['pause zk1 zk2 zk3'], `${MOST_ZOOKEEPER} (zk1, zk2, zk3 are not responding)`],
   [['pause zk1 zk2'], `${MOST_ZOOKEEPER} (zk1, zk2 are not responding; zk3 is looking for a leader)`],
-  [
-    ['kill zk1', 'pause zk2'],
-    'not ready: no ZooKeeper quorum (zk1 is down; zk2 is not responding; zk3 is looking for a leader)',
-  ],
+  [['kill zk1', 'pause zk2'], 'not ready: no ZooKeeper quorum (zk1 is down; zk3 is looking for a leader)'],
 ])('servers that hang are counted against their quorum: %j', ([steps, line]) =>
   after(steps, {}, async ({ arena }) => expect(readinessLine(await checkFromOutside(arena), Infinity)).toBe(line)),
 );

@@ -98,7 +98,7 @@ const CASES = [
   [
     'fencing',
     ['kill nn1', 10_000],
-    'not ready: no NameNode is active (the fencing command has a comma); nn1 is down',
+    'not ready: no NameNode is active (nn1 is down; the fencing command has a comma)',
     fencing('shell(echo a,b)'),
   ],
   ['fencing', ['power m1', 20_000], 'not ready: no NameNode is active (m1 has no power)', fencing('sshfence')],
@@ -110,11 +110,7 @@ const CASES = [
   ],
   ['fencing-needs-host', [], 'at risk: sshfence needs m1 to be up', fencing('sshfence')],
   ['no-datanode', ['kill datanode'], 'not ready: too few DataNodes (dn1, dn2, dn3 are down)'],
-  [
-    'no-datanode',
-    [cut('nn1', 'dn1 dn2 dn3')],
-    'at risk: too few DataNodes for nn1 (dn1 cannot reach nn1; dn2 cannot reach nn1; dn3 cannot reach nn1)',
-  ],
+  ['no-datanode', [cut('nn1', 'dn1 dn2 dn3')], 'at risk: too few DataNodes for nn1 (dn1, dn2, dn3 cannot reach nn1)'],
   ['datanodes-unregistered', [cut('dn3', 'nn2')], 'at risk: dn3 cannot reach nn2'],
   [
     'checkpoint-overdue',

@@ -38,7 +38,7 @@ test('a running KDC adds nothing', () => {
 test.each([
   ['dead', { kdc: DEAD }, [], 'start kdc'],
   ['stopped', { kdc: { ...DEAD, state: 'stopped' } }, [], 'start kdc'],
-  ['paused', { kdc: { ...DEAD, state: 'paused' } }, [], 'heal'],
+  ['paused', { kdc: { ...DEAD, state: 'paused' } }, [], 'resume kdc'],
   ['cut off from the standby', {}, [{ type: 'cut', from: [standby], to: ['kdc'] }], 'heal f1'],
 ])('a KDC that is %s is named, and the failover is not promised', (_name, changes, faults, command) => {
   const readiness = assess(changes, ...faults);

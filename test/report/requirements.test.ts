@@ -62,7 +62,7 @@ test('nothing is said to hold of a NameNode that is down', () => {
   const titles = rowsAfter(VACANT)
     .filter(({ answer }) => answer === 'yes')
     .map(({ title }) => title);
-  expect(titles.filter((title) => title.startsWith('nn1'))).toEqual([]);
+  expect(titles.filter((title) => /^nn1 (?!steps down)/.test(title))).toEqual([]);
   expect(titles).toContain('nn2 passes its health check');
 });
 

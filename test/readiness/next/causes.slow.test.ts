@@ -124,7 +124,7 @@ test('a NameNode that needs missing edits is not started in vain', async () => {
   expect(await followNext(cluster)).toMatchObject({
     outcome: 'person',
     isExplicit: true,
-    text: expect.stringContaining('No JournalNode has transaction'),
+    text: expect.stringContaining('which no JournalNode has'),
   });
   await cluster.halab('heal');
   expect(await cluster.halab('start nn1')).toMatchObject({ exitCode: 1 });
@@ -140,13 +140,18 @@ test.for([
   [['disk full datanode'], 'failover is manual', PROMOTE, MANUAL],
   [['net cut namenode datanode'], 'failover is manual', PROMOTE, MANUAL],
   [['hold safe-mode namenode'], 'failover is manual', PROMOTE, MANUAL],
-  [['kill nn1'], 'the fencing command always fails', 'start nn1', fencing('shell(/bin/false)')],
-  [['kill nn1'], 'the fencing command has a comma', 'start nn1', fencing('shell(echo a,b)')],
-  [['stop datanode', 'kill nn1'], 'the fencing command always fails', 'start nn1', fencing('shell(exit 1)')],
-  [['kill m1'], 'the fencing command always fails', 'start m1', fencing('shell(/bin/false)')],
+  [['kill nn1'], 'nn1 is down; the fencing command always fails', 'start nn1', fencing('shell(/bin/false)')],
+  [['kill nn1'], 'nn1 is down; the fencing command has a comma', 'start nn1', fencing('shell(echo a,b)')],
+  [
+    ['stop datanode', 'kill nn1'],
+    'nn1 is down; the fencing command always fails',
+    'start nn1',
+    fencing('shell(exit 1)'),
+  ],
+  [['kill m1'], 'm1 is down; the fencing command always fails', 'start m1', fencing('shell(/bin/false)')],
   ...['kill zkfc2', 'stop zkfc3', 'pause zkfc2'].map((step) => [
     [step, 'kill nn1'],
-    'the fencing command always fails',
+    'nn1 is down; the fencing command always fails',
     'start nn1',
     fencing('shell(/bin/false)'),
     { nameNodes: 3 },
@@ -190,12 +195,12 @@ const JOURNAL_DOWN = 'jn1, jn2, jn3 are down';
 test.for([
   [
     [...NO_JOURNAL, 'net cut namenode journalnode'],
-    `${JOURNAL_DOWN}; the link is cut between nn1, nn2 and jn1, jn2, jn3`,
+    `the link is cut between nn1, nn2 and jn1, jn2, jn3; ${JOURNAL_DOWN}`,
   ],
-  [[...NO_JOURNAL, 'net cut namenode jn1'], JOURNAL_DOWN],
-  [['pause journalnode', 'net isolate jn1', 'kill nn1'], 'jn1, jn2, jn3 are paused; jn1 is isolated'],
-  [[...NO_JOURNAL, 'net unresolve m3'], `${JOURNAL_DOWN}; DNS fails for m3`],
-  [['kill nn1', 'net unresolve m2'], 'DNS fails for m2', MANUAL],
+  [[...NO_JOURNAL, 'net cut namenode jn1'], `the link is cut between nn1, nn2 and jn1; ${JOURNAL_DOWN}`],
+  [['pause journalnode', 'net isolate jn1', 'kill nn1'], 'jn1 is isolated; jn1, jn2, jn3 are paused'],
+  [[...NO_JOURNAL, 'net unresolve m3'], `DNS fails for m3; ${JOURNAL_DOWN}`],
+  [['kill nn1', 'net unresolve m2'], 'DNS fails for m2; failover is manual', MANUAL],
   [['net cut m3 m2', 'kill m1'], 'm1 is down', {}, { zookeepers: 1 }],
   [['kill jn3', 'pause m1'], 'm1 is paused', {}, { zookeepers: 1 }],
 ])('after %j, the causes that matter are: %s', async ([steps, causes, settings, shape]) => {
@@ -246,8 +251,8 @@ test.for(['m2', 'm3'])(
 
 // A role that is down keeps its defective storage, whatever else has to be repaired first.
 test.for([
-  [['stop nn2', 'disk wipe nn2', 'net isolate nn2'], 'nn2 is isolated; nn2 is down; nn2 is not formatted'],
-  [['stop nn2', 'disk wipe nn2', 'net isolate m2'], 'm2 is isolated; nn2 is down; nn2 is not formatted'],
+  [['stop nn2', 'disk wipe nn2', 'net isolate nn2'], 'nn2 is isolated; nn2 is not formatted'],
+  [['stop nn2', 'disk wipe nn2', 'net isolate m2'], 'm2 is isolated; nn2 is not formatted'],
   [['stop nn2', 'disk wipe nn2', 'kill m2 --power-loss'], 'm2 has no power; nn2 is not formatted'],
   [['stop nn2', 'disk wipe nn2'], 'nn2 is not formatted'],
 ])('after %j, there is no standby because %s', async ([steps, causes]) => {
@@ -297,12 +302,13 @@ test.for([
   [['stop datanode', 'kill nn3'], 'at-risk'],
   [['disk full datanode', 'kill nn3'], 'at-risk'],
   [['kill nn3'], 'at-risk', { 'dfs.ha.fencing.methods': 'shell(/bin/false)' }],
-  [['kill zkfc2', 'kill nn3'], 'not-ready'],
-  [['kill zkfc2', 'kill m3 --power-loss'], 'not-ready'],
-  [['net cut nn2 datanode', 'kill nn3'], 'not-ready'],
-  [['stop datanode', 'kill zkfc2', 'kill nn3'], 'not-ready'],
-  [['disk full datanode', 'pause zkfc2', 'kill m3 --power-loss'], 'not-ready'],
-  [['stop datanode', 'net cut nn2 journalnode', 'kill nn3'], 'not-ready'],
+  // It decides the verdict only if its return is cheaper than the repair of the standby that runs.
+  [['kill zkfc2', 'kill nn3'], 'at-risk'],
+  [['net cut nn2 datanode', 'kill nn3'], 'at-risk'],
+  [['disk full datanode', 'pause zkfc2', 'kill m3 --power-loss'], 'at-risk'],
+  [['kill zkfc2', 'pause nn3'], 'not-ready'],
+  [['kill zkfc2', 'disk readonly nn2', 'kill m3 --power-loss'], 'not-ready'],
+  [['stop datanode', 'kill zkfc2', 'net cut nn2 journalnode', 'kill nn3'], 'not-ready'],
 ])('after %j, the absent one of two standbys is %s', async ([steps, severity, settings]) => {
   const cluster = await after([], settings, { nameNodes: 3 });
   const { active } = await observe(cluster);
@@ -356,7 +362,7 @@ test.for([
   const cluster = await after(['haadmin -transitionToActive nn1', 'put', ...steps], { ...MANUAL, ...settings });
   const { findings, next } = await observe(cluster);
   expect(findings[0]).toMatchObject({ id: 'no-active', transient: false });
-  expect(next).toMatchObject(next.command ? { command: 'heal f1' } : { transient: true });
+  expect(next).toMatchObject(next.command ? { command: 'heal f1' } : { nextStep: expect.stringMatching(/^Wait/) });
   await cluster.pass(40_000);
   expect((await observe(cluster)).next.command).toMatch(/^haadmin -transitionToActive/);
 });
@@ -416,9 +422,9 @@ test.for([
 });
 
 test.for([
-  ['nn1', 'true', /\(nn2 is down\)/],
-  ['nn2', 'true', /\(nn1 is down\)/],
-  ['nn1', 'false', /\(nn2 is down\)/],
+  ['nn1', 'true', /\(the state safe-mode is held on nn1; nn1, nn2 are down\)/],
+  ['nn2', 'true', /\(the state safe-mode is held on nn2; nn1, nn2 are down\)/],
+  ['nn1', 'false', /\(nn1, nn2 are down\)/],
 ])('safe mode awaits the absent %s, and not-become-active-in-safemode is %s', async ([held, value, causes]) => {
   const settings = { 'dfs.ha.nn.not-become-active-in-safemode': value };
   const cluster = await after([`hold safe-mode ${held}`, 'kill nn1 nn2'], settings);
@@ -427,10 +433,10 @@ test.for([
 });
 
 test.for([['disk full nn3'], ['kill zkfc3'], ['net cut nn3 journalnode'], ['net cut zkfc3 zookeeper']])(
-  'of two absent standbys, the one that would meet `%s` on its return is no cause',
+  'of two absent standbys, the step brings back the one that would not meet `%s`',
   async ([step]) => {
     const cluster = await after(['pause nn3', 'kill nn2', step], {}, { nameNodes: 3 });
-    expect(await cluster.check()).toMatch(/^NOT READY: no standby \(nn2 is down\)/);
+    expect(await cluster.check()).toMatch(/^NOT READY: no standby \(nn2 is down; nn3 is paused\)[^]*halab start nn2$/);
     await perform(cluster, ['start nn2']);
     await cluster.pass(40_000);
     expect((await observe(cluster)).verdict).toBe('at-risk');
@@ -442,7 +448,7 @@ test.for([['kill zkfc2'], ['stop zkfc2'], ['pause zkfc2']])(
   async ([step]) => {
     const cluster = await after([step, 'net cut zkfc2 nn2', 'kill nn1', 'kill zkfc1']);
     const [headline] = (await cluster.check()).split('\n');
-    expect(headline.includes('zkfc2 is'), headline).toBe(headline.includes('the link is cut'));
+    expect(/zkfc2 (is|are) (down|paused)/.test(headline), headline).toBe(headline.includes('the link is cut'));
     expect(await followNext(cluster)).toMatchObject({ outcome: 'ready' });
   },
 );

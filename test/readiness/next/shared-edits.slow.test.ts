@@ -1,5 +1,5 @@
 /** Every JournalNode has lost its directory. The steps keep each acknowledged file. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { DEFAULT_SHAPE } from '../../oracle/cases.js';
 import { openCluster } from './cluster.js';
 import { followNext } from './follow.js';
@@ -7,8 +7,16 @@ import { perform } from './mistakes.js';
 
 const WIPE = ['stop journalnode', 'disk wipe jn1 jn2 jn3', 'start journalnode'];
 
-async function after(steps, work) {
-  const cluster = await openCluster(1, DEFAULT_SHAPE, 'active');
+/** The standby saves an image after each roll, and the active gets a copy. */
+const CHECKPOINTS = {
+  'dfs.namenode.checkpoint.txns': '1',
+  'dfs.namenode.checkpoint.check.period': '1s',
+  'dfs.ha.tail-edits.period': '1s',
+};
+const CHECKPOINT = ['hdfs dfsadmin -rollEdits', 'status', 'status', 'status'];
+
+async function after(steps, work, settings = {}) {
+  const cluster = await openCluster(1, { ...DEFAULT_SHAPE, settings }, 'active');
   try {
     await perform(cluster, steps);
     await work(cluster);
@@ -25,15 +33,31 @@ const initializations = ({ trail }) => trail.filter((step) => step.includes('-in
 test.for([
   ['were stopped in order', ['put', 'stop zkfc namenode', ...WIPE]],
   ['went on running', ['put', 'hdfs dfsadmin -rollEdits', 'put', ...WIPE]],
-  ['had failed over', ['put', 'kill active', 'put', 'start namenode', 'put', 'stop zkfc namenode', ...WIPE]],
-  ['had failed over and back', ['put', 'restart active', 'put', 'restart active', 'put', 'kill all', ...WIPE]],
-])('the last active NameNode supplies the edits, if the NameNodes %s', ([, steps]) =>
-  after(steps, async (cluster) => {
-    const followed = await followNext(cluster);
-    expect(followed).toMatchObject({ outcome: 'ready' });
-    expect(initializations(followed)).toHaveLength(1);
-  }),
+  [
+    'had failed over',
+    ['put', 'kill active', 'start namenode', ...CHECKPOINT, 'put', 'stop zkfc namenode', ...WIPE],
+    CHECKPOINTS,
+  ],
+  ['were killed', ['put', 'restart active', ...CHECKPOINT, 'put', 'kill all', ...WIPE], CHECKPOINTS],
+])('the last active NameNode supplies the edits, if the NameNodes %s', ([, steps, settings]) =>
+  after(
+    steps,
+    async (cluster) => {
+      const followed = await followNext(cluster);
+      expect(followed).toMatchObject({ outcome: 'ready' });
+      expect(initializations(followed)).toHaveLength(1);
+    },
+    settings,
+  ),
 );
+
+test('no NameNode supplies the edits if each has only a part of them', async () => {
+  const cluster = await openCluster(1, DEFAULT_SHAPE, 'active');
+  onTestFinished(() => cluster.arena.close());
+  await perform(cluster, ['put', 'restart active', 'put', 'stop zkfc namenode', ...WIPE]);
+  const followed = await followNext(cluster);
+  expect([followed.outcome, followed.text.includes('-initializeSharedEdits')]).toEqual(['person', false]);
+});
 
 // The disks look the same when a single NameNode is converted to HA, and when the active one was lost too.
 test('if only one NameNode has a directory, a person decides, and the command that is named works', () =>
