@@ -1,11 +1,25 @@
 /** The readiness model's answer for a scene. It is computed once for each status, not for each frame. */
 import type { LabStatus } from '../cluster/status.js';
-import { assessReadiness } from '../readiness/assess.js';
+import { assessServices, readinessFrom, type Assessment } from '../readiness/assess.js';
 import type { Readiness } from '../readiness/readiness.js';
 import { isStopped } from './history/service.js';
 import type { Scene } from './scene.js';
 
-const assessed = new WeakMap<LabStatus, Readiness>();
+interface Assessed {
+  readonly services: readonly Assessment[];
+  readonly readiness: Readiness;
+}
+
+const assessed = new WeakMap<LabStatus, Assessed>();
+
+export function assessmentOf({ map, status }: Scene['history']): Assessed {
+  const known = assessed.get(status);
+  if (known !== undefined) return known;
+  const services = assessServices(map, status);
+  const result = { services, readiness: readinessFrom(services, status) };
+  assessed.set(status, result);
+  return result;
+}
 
 export function readinessOf({ history, replay }: Pick<Scene, 'history' | 'replay'>): Readiness {
   const { map, status, isRecording } = history;
@@ -18,8 +32,7 @@ export function readinessOf({ history, replay }: Pick<Scene, 'history' | 'replay
   // In these cases, a role that has not been heard of would count as stopped.
   if (replay?.incident !== undefined) return unknown('logs do not show the state of every role');
   if (isRecording ? isStopped(history) : status.probedAt === 0) return unknown('no role has been probed yet');
-  const readiness = assessed.get(status) ?? assessReadiness(map, status);
-  assessed.set(status, readiness);
+  const { readiness } = assessmentOf(history);
   if (!isRecording) return readiness;
   // The model reports each value that was not recorded as a risk, or as one that could not be read.
   const findings = readiness.findings.filter(({ severity, blocksWrites }) => severity === 'not-ready' || blocksWrites);

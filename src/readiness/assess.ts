@@ -61,8 +61,10 @@ function nextOf(state: ClusterState, head: Judgement, doubts: readonly Judgement
 }
 
 /** Without `nameservice`, the verdict is that of the least ready one. Throws LabError `USAGE` for an unknown name. */
-export function assessReadiness(map: ClusterMap, state: ClusterState, nameservice?: string): Readiness {
-  const services = assessServices(map, state, nameservice);
+export const assessReadiness = (map: ClusterMap, state: ClusterState, nameservice?: string): Readiness =>
+  readinessFrom(assessServices(map, state, nameservice), state);
+
+export function readinessFrom(services: readonly Assessment[], state: ClusterState): Readiness {
   const judged = services.flatMap(({ judgements }) => judgements);
   const [doubts = [], unchecked = []] = ['unknown', 'unchecked'].map((it) => judged.filter((j) => j.standing === it));
   const found = judged.filter(({ standing }) => standing === 'failed' || standing === 'degraded');

@@ -1,12 +1,13 @@
 /** One nameservice as the readiness rules see it. */
-import { controllerOf, mappedRoles, mappedServices, seenBy, serves, type ClusterMap } from '../base/cluster-map.js';
+import { controllerOf, mappedRoles, mappedServices, seenBy, serves } from '../base/cluster-map.js';
+import type { ClusterMap, MappedRole } from '../base/cluster-map.js';
 import { kindOf } from '../base/fault-kinds/kinds.js';
 import type { FaultInForce } from '../base/fault.js';
 import { hostPortText } from '../base/host-port.js';
 import { shellWord } from '../base/shell-word.js';
 import { rolesOf, servicesOf, type ClusterState, type RoleState, type ServiceState } from '../observe/cluster-state.js';
 import { requirementsIn } from '../takeover/requirements.js';
-import type { Requirements } from '../takeover/world.js';
+import { shared, type Requirements } from '../takeover/world.js';
 import type { Problem } from './problem.js';
 import type { ObservedWorld } from './world.js';
 
@@ -28,8 +29,10 @@ export class Cluster {
   readonly #isFederated: boolean;
   readonly #byKind: ReadonlyMap<string, readonly RoleState[]>;
   readonly #byHost: ReadonlyMap<string | undefined, readonly RoleState[]>;
-  /** The roles that halab's own runtime runs, and the faults that it applies. */
-  readonly #own: { readonly ids: ReadonlySet<string>; readonly faults: readonly FaultInForce[] };
+  readonly #mapped: ReadonlyMap<string, MappedRole>;
+  /** The faults that halab's own runtime applies. */
+  readonly #ownFaults: readonly FaultInForce[];
+  readonly zkfcOf = shared((nameNode: RoleState) => this.role(controllerOf(this.map, nameNode.id)?.id));
 
   constructor(
     whole: ClusterMap,
@@ -52,10 +55,8 @@ export class Cluster {
     this.#byKind = Map.groupBy(this.roles, ({ kind }) => kind);
     this.#byHost = Map.groupBy(this.roles, ({ host }) => host);
     this.faults = state.faults ?? [];
-    this.#own = {
-      ids: new Set(mappedRoles(this.map).flatMap(({ id, runtime }) => (runtime === undefined ? id : []))),
-      faults: this.faults.filter(({ fault }) => kindOf(fault).support.halab === true),
-    };
+    this.#mapped = new Map(mappedRoles(this.map).map((role) => [role.id, role]));
+    this.#ownFaults = this.faults.filter(({ fault }) => kindOf(fault).support.halab === true);
     this.nowMs = state.observedAtMs;
     this.isWatched = state.isWatched === true;
     this.isByHand = state.isByHand === true;
@@ -68,7 +69,7 @@ export class Cluster {
 
   /** The faults that the runtime of this role applies to its connections. */
   faultsFor(id: string): readonly FaultInForce[] {
-    return this.#own.ids.has(id) ? this.#own.faults : this.faults;
+    return this.#mapped.has(id) && this.#mapped.get(id)?.runtime === undefined ? this.#ownFaults : this.faults;
   }
 
   get active(): RoleState | undefined {
@@ -87,17 +88,13 @@ export class Cluster {
     return this.roles.find((role) => role.id === id);
   }
 
-  zkfcOf(nameNode: RoleState): RoleState | undefined {
-    return this.role(controllerOf(this.map, nameNode.id)?.id);
-  }
-
   portsOf({ id }: RoleState): readonly number[] {
-    return mappedRoles(this.map).find((role) => role.id === id)?.ports ?? [];
+    return this.#mapped.get(id)?.ports ?? [];
   }
 
   /** The NameNode's id in dfs.ha.namenodes. */
   configuredId({ id }: RoleState): string {
-    return mappedRoles(this.map).find((role) => role.id === id)?.nameNodeId ?? id;
+    return this.#mapped.get(id)?.nameNodeId ?? id;
   }
 
   /** The arguments of `halab` that run dfsadmin on this nameservice. */

@@ -119,11 +119,12 @@ export function takeoverConcerns(cluster: Cluster, takeover: Need): readonly Tak
     const { name, roles, parts } = need;
     const id = name === 'candidate' || name === 'fairTurn' ? (roles[0] ?? owner) : owner;
     if (!Object.hasOwn(MEANINGS, name)) return parts.flatMap((part) => concernsIn(part, id));
+    const found = MEANINGS[name]?.(need, cluster, id).filter((each) => each.need.level !== undefined) ?? [];
+    if (found.length === 0) return [];
     const nameNode = cluster.role(id);
     const absence = nameNode && name !== 'standby' && name !== 'fairTurn' ? cluster.needs.standby(nameNode) : undefined;
     const zkfc = nameNode && cluster.zkfcOf(nameNode)?.id;
     const names = nameNode && { standby: id, namenode: id, zkfc, host: cluster.world.former?.host };
-    const found = MEANINGS[name]?.(need, cluster, id).filter((each) => each.need.level !== undefined) ?? [];
     return found.map((each) => ({ ...each, name, absence, names: { ...names, ...each.names } }));
   };
   const order = Object.keys(MEANINGS);

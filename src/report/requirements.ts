@@ -1,7 +1,5 @@
 /** The tree of a takeover's requirements as rows, for `check --verbose` and the dashboard. */
-import type { ClusterMap } from '../base/cluster-map.js';
-import type { ClusterState } from '../observe/cluster-state.js';
-import { assessServices, type Assessment } from '../readiness/assess.js';
+import type { Assessment } from '../readiness/assess.js';
 import { reasonSentences } from '../readiness/findings.js';
 import { distinct, isUsable, statementsText, type Need, type Problems } from '../readiness/problem.js';
 import type { FindingId } from '../readiness/readiness.js';
@@ -58,7 +56,9 @@ const RACES = ['outlasts', 'fairTurn'];
 function evidenceOf(problems: Problems): readonly string[] {
   const reasons = reasonSentences(problems.flatMap(({ why }) => why ?? []));
   const facts = problems.flatMap(({ evidence }) => evidence);
-  return problems.length === 0 ? [] : [`${statementsText(problems)}.`, ...reasons, ...facts];
+  // The facts about a process already say that it is down or paused.
+  const stated = problems.filter(({ isOfProcess }) => !isOfProcess);
+  return [...(stated.length > 0 ? [`${statementsText(stated)}.`] : []), ...reasons, ...facts];
 }
 
 function leafRow(need: Need, depth: number, { cluster, judgements }: Assessment): RequirementRow {
@@ -93,8 +93,7 @@ function rowsOf(need: Need, depth: number, assessment: Assessment, isUnknown = f
 }
 
 /** Empty if the cluster is too far from a takeover, as when it is stopped. */
-export function requirementRows(map: ClusterMap, state: ClusterState, nameservice?: string): readonly RequirementRow[] {
-  const services = assessServices(map, state, nameservice);
+export function requirementRows(services: readonly Assessment[]): readonly RequirementRow[] {
   return services.flatMap((assessment) => {
     const { cluster, takeover } = assessment;
     if (takeover === undefined) return [];

@@ -98,7 +98,7 @@ export const askerOf =
 export function shared<Roles extends readonly Role[], T>(build: (...roles: Roles) => T): (...roles: Roles) => T {
   const built = new Map<string, T>();
   return (...roles) => {
-    const key = roles.map(({ id }) => id).join(' ');
+    const key = roles.length === 1 ? (roles[0] as Role).id : roles.map(({ id }) => id).join(' ');
     if (!built.has(key)) built.set(key, build(...roles));
     return built.get(key) as T;
   };

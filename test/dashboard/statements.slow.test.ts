@@ -45,7 +45,9 @@ test('the verdict is in every view and size, also after a failover, whose age is
         [200, 50],
       ])
         expect(screen.text({ view, size: { width, height } })).toMatch(/^.*\n.*not ready: no standby/);
-    expect(await after(0, { page: { kind: 'readiness' } })).toMatch(/Evidence +nn1 is not running[\s\S]*Not verified/);
+    const page = await after(0, { page: { kind: 'readiness' }, size: { width: 80, height: 50 } });
+    expect(page).toMatch(/Evidence +nn1 is not running[\s\S]*Not verified/);
+    expect(page).toMatch(/Requirements\n yes +Detect[\s\S]*\n no +nn1 runs as a standby\. nn1 is not running/);
   }));
 
 test('a finished failover is a success with one next step, and only the dead NameNode is red', () =>

@@ -1,6 +1,6 @@
 /** The rows of `check --verbose` and of the dashboard's page. */
 import { expect, test } from 'vitest';
-import { assessReadiness } from '../../src/readiness/assess.js';
+import { assessReadiness, assessServices } from '../../src/readiness/assess.js';
 import { requirementRows } from '../../src/report/requirements.js';
 import { cut } from '../account/sequences.js';
 import { readPage } from '../lab/pages.js';
@@ -19,7 +19,7 @@ import {
 
 function rowsAfter(...changes) {
   const { map, state } = stateAfter(changes);
-  return requirementRows(map, state);
+  return requirementRows(assessServices(map, state));
 }
 
 const impaired = (...changes) =>
@@ -54,7 +54,7 @@ test('a lost member is shown under a quorum that holds', () => {
     depth: 1,
     answer: 'yes',
     title: 'A majority of the JournalNodes can store edits',
-    evidence: '2 of 3. jn3 is down. jn3 is not running.',
+    evidence: '2 of 3. jn3 is not running.',
   });
 });
 
@@ -91,7 +91,9 @@ test.each([
   ['a link that was not seen', [WATCHED, set('nn2', { tailing: undefined })]],
 ])('the root agrees with the verdict for %s', (_, changes) => {
   const { map, state } = stateAfter(changes);
-  const { answer } = requirementRows(map, state).find(({ title }) => title === 'A standby can take over');
+  const { answer } = requirementRows(assessServices(map, state)).find(
+    ({ title }) => title === 'A standby can take over',
+  );
   const verdicts = { yes: ['ready', 'at-risk'], slow: ['at-risk'], maybe: ['unknown'], no: ['not-ready'] };
   expect(verdicts[answer]).toContain(assessReadiness(map, state).verdict);
 });

@@ -6,6 +6,7 @@ import { CONFIGURED_KINDS } from '../../base/user-script.js';
 import type { ReleaseBugs } from '../../bugs/release-bugs.js';
 import type { LabStatus } from '../../cluster/status.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
+import { assessServices } from '../../readiness/assess.js';
 import { groupFindings, type FindingGroup } from '../../readiness/groups.js';
 import { prometheusText } from '../../readiness/prometheus.js';
 import type { Readiness, ReadinessVerdict } from '../../readiness/readiness.js';
@@ -123,8 +124,8 @@ export async function runCheck(
     else if (options.prometheus === true && state !== undefined)
       context.print(prometheusText(checked.map.name, state, readiness));
     else {
-      const rows = options.verbose === true && state !== undefined ? requirementRows(checked.map, state) : undefined;
-      context.printPage(checkText(readiness, checked, context.style(), rows));
+      const services = options.verbose === true && state !== undefined ? assessServices(checked.map, state) : undefined;
+      context.printPage(checkText(readiness, checked, context.style(), services && requirementRows(services)));
     }
     if (options.json !== true && review?.line !== undefined) context.print(review.line);
     return VERDICTS[readiness.verdict].exitCode;

@@ -4,7 +4,7 @@ import type { Readiness, ReadinessFinding } from '../../readiness/readiness.js';
 import { readinessLine, watchedLine } from '../../readiness/text.js';
 import { requirementRows, type RequirementRow } from '../../report/requirements.js';
 import { detailPage, rule } from '../protocol/layout.js';
-import { readinessOf } from '../readiness.js';
+import { assessmentOf, readinessOf } from '../readiness.js';
 import { modeOf, type Scene } from '../scene.js';
 import { lineWidth, plainText, span, spread, wrap, type Line, type Style } from '../text.js';
 import { textItem, type NextStep, type PanelItem, type Topic } from './panel-items.js';
@@ -77,9 +77,9 @@ const ANSWER_STYLES: Readonly<Record<RequirementRow['answer'], Style>> = {
 
 /** A recording or a set of logs does not show enough of the cluster. */
 function requirementLines({ history, replay }: Scene, width: number): readonly Line[] {
-  const { map, status, isRecording } = history;
+  const { status, isRecording } = history;
   if (isRecording || replay?.incident !== undefined || status.probedAt === 0) return [];
-  const lines = requirementRows(map, status).flatMap(({ depth, answer, title, evidence }) => {
+  const lines = requirementRows(assessmentOf(history).services).flatMap(({ depth, answer, title, evidence }) => {
     const lead = answer.padEnd(8 + 2 * depth);
     const text = wrap([span(title), span(evidence && `. ${evidence}`, 'dim')], Math.max(20, width - lead.length));
     return text.map((line, index) => [

@@ -88,6 +88,7 @@ test('only --verbose lists what cannot be verified, and no line is longer than 1
   await perform(cluster, ['kill zk1 zk2']);
   const { stdout } = await cluster.halab('check --verbose');
   expect(stdout).toContain('Remedy');
+  expect(stdout).toMatch(/\nRequirements\n[^]*\n {2}no +A ZooKeeper leader has a quorum\. 1 of 3\./);
   expect(stdout.split('\n').filter(({ length }) => length > 120)).toEqual([]);
 });
 
@@ -573,5 +574,7 @@ test.for([
 ])('after `%s` and `%s`, an aborted NameNode does not need the JournalNode that is down', async (steps) => {
   const cluster = await after(['kill nn2', ...steps, 'put']);
   const { findings } = await observe(cluster);
-  expect(findings[0]).toMatchObject({ id: 'no-active', rootCauses: [{ type: 'fault', target: 'f1' }] });
+  const [{ id, rootCauses }] = findings;
+  expect([id, rootCauses[0]]).toMatchObject(['no-active', { type: 'fault', target: 'f1' }]);
+  expect(JSON.stringify(rootCauses.slice(1))).not.toContain('jn');
 });
