@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { isExtended } from '../../extent.js';
-import { seedsOf, trialsOf } from '../../oracle/seeds.js';
+import { productionSeeds, seedsOf, trialsOf } from '../../oracle/seeds.js';
 import { trial } from './trial.js';
 
 /** Seeds that once failed, each for another reason. */
@@ -14,7 +14,7 @@ const REGRESSIONS = [
   942623, 955268, 329946, 294638, 903758, 903920, 969323, 569593, 489695, 370805, 853022, 260075,
 ];
 
-const seeds = [...new Set([...seedsOf(1, isExtended ? 200 : 18), ...REGRESSIONS])];
+const seeds = [...new Set([...seedsOf(1, isExtended ? 200 : 18), ...REGRESSIONS, ...productionSeeds(8)])];
 const trials = trialsOf(trial);
 
 test.for(seeds)('seed %i', async (seed) => {

@@ -1,8 +1,9 @@
 /** Generates a broken cluster from a seed: a learner's set-up, directories that are wiped or copied, or two faults. */
 import { mappedRoles } from '../../../src/base/cluster-map.js';
-import { DEFAULT_SHAPE } from '../../oracle/cases.js';
+import { DEFAULT_SHAPE, drawShape } from '../../oracle/cases.js';
 import { diceOf } from '../../oracle/dice.mjs';
 import { injectRandomFault } from '../../oracle/faults.js';
+import { FIRST_PRODUCTION_SEED } from '../../oracle/production/draw.mjs';
 import { openCluster } from './cluster.js';
 import { copyDirectories } from './disks.js';
 
@@ -80,18 +81,31 @@ async function injectPair(cluster, dice) {
   return done;
 }
 
+const FENCING = 'dfs.ha.fencing.methods';
+
+/** With `sshfence` alone, no step would make the cluster ready. */
+function productionShape(seed) {
+  const shape = drawShape(seed);
+  return { ...shape, settings: { ...shape.settings, [FENCING]: `${shape.settings[FENCING]}\nshell(/bin/true)` } };
+}
+
 const FAMILIES = ['set-up', 'directories', 'faults'];
 
 /** Resolves with the cluster, and with what was done to it. */
 export async function breakCluster(seed) {
   const dice = diceOf(seed, 3);
-  const family = FAMILIES[seed % FAMILIES.length];
-  const shape = {
-    ...DEFAULT_SHAPE,
-    profile: dice.pick(['fast', 'production']),
-    dataNodes: dice.pick([1, 3, 3]),
-    ...(family !== 'set-up' && { nameNodes: dice.pick([2, 2, 2, 3]), journalNodes: dice.pick([3, 3, 3, 5]) }),
-  };
+  // The steps of a set-up name the default cluster's hosts.
+  const families = seed >= FIRST_PRODUCTION_SEED ? FAMILIES.slice(1) : FAMILIES;
+  const family = families[seed % families.length];
+  const shape =
+    seed >= FIRST_PRODUCTION_SEED
+      ? productionShape(seed)
+      : {
+          ...DEFAULT_SHAPE,
+          profile: dice.pick(['fast', 'production']),
+          dataNodes: dice.pick([1, 3, 3]),
+          ...(family !== 'set-up' && { nameNodes: dice.pick([2, 2, 2, 3]), journalNodes: dice.pick([3, 3, 3, 5]) }),
+        };
   const cluster = await openCluster(seed, shape, family === 'set-up' ? 'nothing' : 'active');
   const done = await (family === 'faults'
     ? injectPair(cluster, dice)
