@@ -87,7 +87,7 @@ export function judgeTakeover(planner: Planner, takeover: Need, filter: ReturnTy
     return filter({ ...each, causes: distinct(same.flatMap(({ causes }) => causes)) });
   });
   // The part with which the cheapest plan can begin comes first, and gets that plan's step.
-  const early = plan.filter((cause, index) => index === 0 || plan.slice(0, index + 1).every(isRemovable));
+  const early = plan.filter((_, index) => index === 0 || plan.slice(0, index + 1).every(isRemovable));
   const head = judged.find(({ standing, causes }) => standing === 'failed' && causes.some((it) => early.includes(it)));
   if (head === undefined) return judged;
   const own = plan.filter((cause) => head.causes.includes(cause));

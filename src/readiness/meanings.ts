@@ -10,10 +10,12 @@ import type { Cause, Concern, Meaning, Need } from './problem.js';
 import { marginText, silenceText } from './quorum.js';
 import type { FindingId } from './readiness.js';
 
-/** `nameNode` is the candidate whose requirement it is, or the one that it names. */
-type Interpretation = (need: Need, cluster: Cluster, nameNode: string) => readonly Concern[];
+type Concerns = readonly Concern[];
 
-const as = (id: FindingId, need: Need, meaning: Meaning = {}): readonly Concern[] => [{ id, need, ...meaning }];
+/** `nameNode` is the candidate whose requirement it is, or the one that it names. */
+type Interpretation = (need: Need, cluster: Cluster, nameNode: string) => Concerns;
+
+const as = (id: FindingId, need: Need, meaning: Meaning = {}): Concerns => [{ id, need, ...meaning }];
 
 const orSlow = (need: Need): ConditionRef | undefined =>
   need.level === 'degraded' && problemsBehind(need).some(({ causes }) => causes[0]?.type === 'fault')
@@ -27,7 +29,7 @@ const toRegainStandby = ({ repair }: Cause): string =>
 export const toAvoidFencing = ({ world: { former } }: Cluster, { roles }: Cause): string | undefined =>
   former && roles.includes(former.id) ? `, so that ${former.id} needs no fencing` : undefined;
 
-function lostJournal(need: Need, cluster: Cluster, id?: string): readonly Concern[] {
+function lostJournal(need: Need, cluster: Cluster, id?: string): Concerns {
   const voters = journalNodesOf(cluster, cluster.role(id));
   const meaning = { doubt: silenceText(cluster, { voters }), condition: quorumCondition(need) };
   if (id !== undefined) return as('journal-quorum', need, { ...meaning, title: `no JournalNode quorum for ${id}` });
@@ -36,7 +38,7 @@ function lostJournal(need: Need, cluster: Cluster, id?: string): readonly Concer
 }
 
 /** A ZKFC's session may be on any of the servers, so each link is a risk. The ensemble has a finding of its own. */
-export function sessionConcerns(id: FindingId, need: Need, { needs }: Cluster): readonly Concern[] {
+export function sessionConcerns(id: FindingId, need: Need, { needs }: Cluster): Concerns {
   const linksOf = (servers: readonly Need[]): readonly Need[] => servers.flatMap(({ parts }) => parts.slice(1));
   const slow = id === 'standby-zkfc' ? ({ condition: 'slow-takeover' } as const) : {};
   const working = need.parts.filter(({ parts }) => parts.slice(0, 1).every(isUsable));
@@ -46,7 +48,7 @@ export function sessionConcerns(id: FindingId, need: Need, { needs }: Cluster): 
   return as(id, need, { summary, roles: need.roles, condition: 'zkfc-session-lost', isOverview: true });
 }
 
-function dataNodeConcerns(need: Need, { active, needs, isWatched }: Cluster, id: string): readonly Concern[] {
+function dataNodeConcerns(need: Need, { active, needs, isWatched }: Cluster, id: string): Concerns {
   if (isUsable(need)) return [];
   const effect =
     active === undefined || hasFailed(needs.blocks(active))
@@ -59,22 +61,22 @@ function dataNodeConcerns(need: Need, { active, needs, isWatched }: Cluster, id:
 const MEANINGS: Readonly<Record<string, Interpretation>> = {
   // A NameNode that is started before the JournalNodes have a quorum aborts again, so they come first.
   journal: (need, cluster) => (isUsable(need) ? journalRisks(cluster) : lostJournal(need, cluster)),
-  ensemble(need, cluster) {
+  ensemble(need, cluster): Concerns {
     const [{ voting }, [best = need]] = [cluster.world.ensemble, need.parts];
     const detail = marginText(cluster, voting, ({ id }) => best.parts.some((it) => it.roles[0] === id && isUsable(it)));
     if (isUsable(need)) return riskOf('zookeeper-degraded', obstaclesOf(best), { detail });
     return as('zookeeper-quorum', need, { title: 'no ZooKeeper quorum', doubt: silenceText(cluster, voting) });
   },
-  standbys(need, { active }) {
+  standbys(need, { active }): Concerns {
     const meaning = { title: 'no standby', names: { active: active?.id }, ...(active && { purpose: toRegainStandby }) };
     return isUsable(need) ? [] : as('no-standby', need, meaning);
   },
-  standby(need, cluster, id) {
+  standby(need, cluster, id): Concerns {
     // While no NameNode is active, one that is down counts among the candidates, but it was no second standby.
     const [other, ...more] = cluster.ofKind('namenode').filter((each) => each.id !== id);
     return as('no-standby', need, more.length > 0 ? { condition: 'standby-lost' } : { names: { active: other?.id } });
   },
-  healthy(need) {
+  healthy(need): Concerns {
     const { consequence: detail } = conditionOf(CONDITIONS['standby-unhealthy']);
     return as('standby-unhealthy', need, need.obstacles.some(({ condition }) => condition) ? { detail } : {});
   },
@@ -82,7 +84,7 @@ const MEANINGS: Readonly<Record<string, Interpretation>> = {
   session: (need, cluster) => sessionConcerns('standby-zkfc', need, cluster),
   promotable: (need) => as('standby-unreachable', need),
   recognized: (need) => as('breadcrumb-mismatch', need),
-  fenced(need, cluster) {
+  fenced(need, cluster): Concerns {
     const [zkfc, target] = need.roles;
     const condition = problemsBehind(need).findLast((each) => each.condition)?.condition;
     const purpose = (cause: Cause): string | undefined => toAvoidFencing(cluster, cause);
@@ -99,11 +101,11 @@ const MEANINGS: Readonly<Record<string, Interpretation>> = {
   answering: (need) => as('standby-unreachable', need, { condition: orSlow(need) }),
   blocks: dataNodeConcerns,
   supplied: dataNodeConcerns,
-  outlasts(need, _, id) {
+  outlasts(need, _, id): Concerns {
     const summary = `${need.roles[1]} may win the election and fail, and ${id} may be unable to fence it`;
     return need.level === 'unknown' ? as('fencing', need, { summary }) : [];
   },
-  fairTurn(need, { world }, id) {
+  fairTurn(need, { world }, id): Concerns {
     if (isUsable(need)) return [];
     if (id === world.winner?.id) return as('standby-zkfc', need, { title: `${id} keeps the lock and cannot serve` });
     return as('no-standby', need, { summary: `${id} may win the election and then not serve` });

@@ -87,7 +87,7 @@ function conditionsOf(
         isNew: zkfc.hasSession === false,
         looksUp: true,
       }),
-    health(zkfc, nameNode) {
+    health(zkfc, nameNode): Problems {
       const use = { timeoutMs: healthTimeoutMs(zkfc), isNew: nameNode !== cluster.active };
       return linkProblems(cluster, zkfc, nameNode, { ...use, ports: cluster.portsOf(nameNode) });
     },
@@ -98,7 +98,7 @@ function conditionsOf(
     ],
   };
   return {
-    running(role) {
+    running(role): Problems {
       if (cluster.role(role.id) === undefined) return unwatchedProblems(cluster, role);
       // The repair of its storage stops it, which also ends a pause.
       if (role.kind === 'journalnode' && role.state === 'paused' && storageProblems(cluster, role).length > 0)
@@ -107,7 +107,7 @@ function conditionsOf(
       if (role.kind === 'zkfc' && role.state === 'paused') return having(problems, { condition: 'zkfc-session-lost' });
       return role.kind === 'zookeeper' ? ensemble.limited(problems) : problems;
     },
-    writable(role) {
+    writable(role): Problems {
       if (role.kind === 'zookeeper') return ensemble.limited(diskProblems(cluster, role, ensemble.timeoutMs));
       const timeoutMs = role.kind === 'namenode' ? healthTimeoutMs(cluster.zkfcOf(role)) : journalTimeoutMs();
       return diskProblems(cluster, role, timeoutMs);
@@ -119,7 +119,7 @@ function conditionsOf(
     healthy: (nameNode) => healthProblems(cluster, nameNode),
     joined: (nameNode, mayJoin) => electionProblems(cluster, nameNode, mayJoin),
     promotable: (nameNode) => requestProblems(cluster, nameNode),
-    yielding(nameNode) {
+    yielding(nameNode): Problems {
       const zkfc = cluster.zkfcOf(nameNode);
       if (zkfc === undefined) return [];
       // Until its health check times out, it can win. It then keeps the lock through 45 connection attempts.

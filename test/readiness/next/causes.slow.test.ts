@@ -88,7 +88,7 @@ test('only --verbose lists what cannot be verified, and no line is longer than 1
   await perform(cluster, ['kill zk1 zk2']);
   const { stdout } = await cluster.halab('check --verbose');
   expect(stdout).toContain('Remedy');
-  expect(stdout).toMatch(/\nRequirements\n[^]*\n {2}no +A ZooKeeper leader has a quorum\. 1 of 3\./);
+  expect(stdout).toMatch(/\nRequirements\n[\s\S]*\n {2}no +A ZooKeeper leader has a quorum\. 1 of 3\./);
   expect(stdout.split('\n').filter(({ length }) => length > 120)).toEqual([]);
 });
 
@@ -437,7 +437,9 @@ test.for([['disk full nn3'], ['kill zkfc3'], ['net cut nn3 journalnode'], ['net 
   'of two absent standbys, the step brings back the one that would not meet `%s`',
   async ([step]) => {
     const cluster = await after(['pause nn3', 'kill nn2', step], {}, { nameNodes: 3 });
-    expect(await cluster.check()).toMatch(/^NOT READY: no standby \(nn2 is down; nn3 is paused\)[^]*halab start nn2$/);
+    expect(await cluster.check()).toMatch(
+      /^NOT READY: no standby \(nn2 is down; nn3 is paused\)[\s\S]*halab start nn2$/,
+    );
     await perform(cluster, ['start nn2']);
     await cluster.pass(40_000);
     expect((await observe(cluster)).verdict).toBe('at-risk');
