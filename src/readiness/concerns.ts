@@ -88,7 +88,7 @@ export function concernsOf(cluster: Cluster, state: ClusterState): ServiceConcer
   };
 }
 
-/** A requirement holds if the cluster has none of the roles that it is about, which may only mean that none is known. */
+/** A requirement holds if the cluster has none of its roles, which may only mean that none is known. */
 function missingEvidence(cluster: Cluster): readonly Concern[] {
   const { isWatched, active, world, standbys } = cluster;
   const none = isWatched

@@ -63,8 +63,8 @@ const LAYERS = `cli index.ts learn dashboard commands api explain predict bugs c
   workload checks tools/hadoop tools/zookeeper tools/hosts tools/daemon tools/shared arena recorder cluster
   cluster/runtime cluster/faults cluster/kerberos cluster/confinement cluster/paths cluster/host-conf cluster/by-hand
   cluster/process
-  cluster/sandbox cluster/directory cluster/plan cluster/state logs readiness takeover conditions observe zkfc datanode namenode
-  hdfs-client journal zookeeper config wire host base`.split(/\s+/);
+  cluster/sandbox cluster/directory cluster/plan cluster/state logs readiness takeover conditions observe zkfc
+  datanode namenode hdfs-client journal zookeeper config wire host base`.split(/\s+/);
 const layerOf = (path) => LAYERS.findLastIndex((layer) => `${path}/`.startsWith(`src/${layer}/`));
 
 test.each([

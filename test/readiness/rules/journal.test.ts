@@ -485,8 +485,8 @@ testVerdicts([
     differs,
   ],
   [
-    'unknown: a majority of the JournalNodes does not answer (m4:8485, m5:8485 are not among the watched JournalNodes)' +
-      '; nn2 needs m4:8485, m5:8485, which this machine cannot resolve',
+    'unknown: a majority of the JournalNodes does not answer (m4:8485, m5:8485 are not among the watched ' +
+      'JournalNodes); nn2 needs m4:8485, m5:8485, which this machine cannot resolve',
     [DIFFERING, listing('namenode', 'm1 m4 m5')],
     differs,
     doubt('journal-quorum'),
