@@ -34,12 +34,17 @@ export function awaitedOf(account: Account, stage: Stage | undefined, cause: Nam
   const active = memberOf(account, account.active);
   if (active === undefined || isPast(stage?.takeover, 'elect')) return steps;
   // Until it has been replaced, the old active would serve without its own faults.
+  const write = all('write', [active], model.running(active), model.service(active), model.journalOf(active));
+  const own = callCulprits(model, active, write);
+  // If the end of some of those would let the step advance, the others make no difference.
+  const isPart = ({ faults, sinceMs }: Awaited): boolean =>
+    sinceMs === undefined && faults.length > 0 && faults.every((each) => own.includes(each));
+  if (steps.some(isPart)) return steps;
   if (stage !== undefined && !factsOf(account, active.id).isActive)
     return [{ faults: culpritsOf(model, model.running(active)).filter((each) => !names(cause, each)) }, ...steps];
-  const write = all('write', [active], model.running(active), model.service(active), model.journalOf(active));
   const extension = account.timers.find(({ role, timer }) => role === active.id && timer === 'safe-mode');
   const sinceMs = extension && extension.startedMs + extension.timeoutMs;
-  return [{ faults: callCulprits(model, active, write), sinceMs }, ...steps];
+  return [{ faults: own, sinceMs }, ...steps];
 }
 
 /** The faults in force for which the next step of a takeover is known to be waiting. */

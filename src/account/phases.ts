@@ -318,8 +318,11 @@ export function checkRestored(account: Account, atMs: number): Account {
   if (factsOf(account, lock?.zkfc).hasFailedCheck) return account;
   if (lock === undefined || lock.orphanedMs !== undefined || threatOf(account) !== undefined) return account;
   const nameNode = memberOf(account, active);
-  if (nameNode === undefined || !fails(faultModelOf(account).journalOf(nameNode))) return settled(account, atMs);
-  // Without a journal it may abort before it answers its ZKFC. One timer of that call can follow another at once.
+  const hasMoved = running.abandoned !== undefined || running.failedPromotions.length > 0;
+  if (nameNode === undefined || (!hasMoved && !fails(faultModelOf(account).journalOf(nameNode))))
+    return settled(account, atMs);
+  // Without a journal, or after a rival's attempt, it may abort before it answers its ZKFC.
+  // One timer of that call can follow another at once.
   const { answeredMs = Infinity } = factsOf(account, lock.zkfc);
   return answeredMs < atMs ? settled(account, answeredMs) : account;
 }

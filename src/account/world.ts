@@ -5,7 +5,14 @@ import { weightOf } from '../base/quorum.js';
 import { latencyLevel, obstaclesOn, placeOf, SHORT_TIMEOUT_MS, type Level, type Peer } from '../base/reachability.js';
 import { rememberLast } from '../base/remember-last.js';
 import { requirementsIn } from '../takeover/requirements.js';
-import { all, membersOf as causesIn, repairSets, type Obstacle, type Requirement } from '../takeover/tree.js';
+import {
+  all,
+  membersOf as causesIn,
+  repairSets,
+  smallestOf,
+  type Obstacle,
+  type Requirement,
+} from '../takeover/tree.js';
 import { askerOf, shared, type Ask, type Conditions, type Requirements } from '../takeover/world.js';
 import { names } from './parts.js';
 import { affectsPath, affectsRole, inForce, isHalted, useOf } from './reach.js';
@@ -164,13 +171,18 @@ function reconnectionFaultsOf(model: Model, zkfc: Member): Some {
   return election.length > 0 ? election : among.filter(isUnsettled);
 }
 
+const isOriginOf = (effect: Disturbance | Member, cause: Disturbance | Member): boolean =>
+  'origins' in effect && 'disturbanceIds' in cause && cause.disturbanceIds.some((id) => effect.origins?.includes(id));
+
 /** The faults that make the difference to a requirement, alone or together, oldest first. */
 export function culpritsOf({ among }: Model, need: Need): Some {
   if (need.level === undefined) return [];
   // One command on a host disturbs each of its roles.
   const first = (cause: Disturbance | Member): Disturbance | Member =>
     ('injected' in cause && cause.injected && among.find((each) => names(each, cause))) || cause;
-  const causes = causesIn(repairSets(need, need.level, first));
+  const sets = repairSets(need, need.level, first);
+  // A role that has aborted under faults which are still in force does not make their set larger.
+  const causes = causesIn(smallestOf(sets, (cause, set) => !set.some((each) => isOriginOf(cause, each))));
   return among.filter((each) => causes.includes(each));
 }
 

@@ -1,8 +1,8 @@
 /** What may be said about a failover that has not finished. The panel and the playground's picture both use it. */
 import { stepCulprits } from '../account/awaited.js';
-import { causeText, distinctParts, names } from '../account/parts.js';
+import { names } from '../account/parts.js';
 import type { Progress } from '../account/progress.js';
-import type { Account } from '../account/state.js';
+import type { Account, Disturbance } from '../account/state.js';
 import { isPast } from '../account/takeover.js';
 import { blockingTimer } from '../account/waits.js';
 import type { TimerName } from '../base/events.js';
@@ -28,11 +28,9 @@ const CALLS: readonly (TimerName | undefined)[] = ['graceful-fence', 'fence-meth
 const FENCING: readonly FindingId[] = ['fencing', 'breadcrumb-mismatch'];
 const PROMOTION: readonly FindingId[] = ['journal-quorum', 'journal-unresolved', 'edits-gap', 'standby-storage'];
 
-/** The faults in force, other than its cause, that the current step of a failover is waiting for. At most one text. */
-export function obstructionsOf(account: Account, progress: Progress): readonly string[] {
-  const faults = stepCulprits(account, progress).filter((it) => !it.isEffect && !names(progress.takeover.cause, it));
-  return faults.length === 0 ? [] : [causeText({ parts: distinctParts(faults) })];
-}
+/** The faults in force, other than its cause, that the current step of a failover is waiting for. */
+export const obstructionsOf = (account: Account, progress: Progress): readonly Disturbance[] =>
+  stepCulprits(account, progress).filter((it) => !it.isEffect && !names(progress.takeover.cause, it));
 
 export function outlookOf(scene: Scene, name: string, progress: Progress): Outlook {
   const { takeover, isUnderWay, mayResume, chance } = progress;

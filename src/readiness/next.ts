@@ -4,7 +4,7 @@ import { placeOf, type Level } from '../base/reachability.js';
 import type { ClusterState, RoleState } from '../observe/cluster-state.js';
 import { isDown } from '../observe/lab-facts.js';
 import { cheapestOf } from '../takeover/repairs.js';
-import { membersOf, repairSets } from '../takeover/tree.js';
+import { membersOf, repairSets, smallestOf } from '../takeover/tree.js';
 import { healingOf, identifier, processCause } from './causes.js';
 import type { Cluster } from './cluster.js';
 import type { Cause, Meaning, Need } from './problem.js';
@@ -41,10 +41,7 @@ export class Planner {
   plan(need: Need, level: Level | undefined): Plan {
     const all = repairSets(need, level, this.identify);
     // What ends by itself, or has only followed from another cause, does not make a set larger.
-    const roots = all.map((set) => set.filter(({ isEffect, repair }) => !isEffect && repair.kind !== 'wait'));
-    const isNeedless = (own: readonly Cause[]): boolean =>
-      roots.some((other) => other.length < own.length && other.every((cause) => own.includes(cause)));
-    const sets = all.filter((_, index) => level !== 'failed' || !isNeedless(roots[index] ?? []));
+    const sets = level === 'failed' ? smallestOf(all, (it) => !it.isEffect && it.repair.kind !== 'wait') : all;
     const roles = START_ORDER.flatMap((kind) => this.cluster.ofKind(kind).map(({ id }) => id));
     const rank = ({ type, roles: [id = ''] }: Cause): number => (type === 'state' ? roles.length : roles.indexOf(id));
     const plan = cheapestOf(sets.map((set) => set.toSorted((a, b) => rank(a) - rank(b))));

@@ -126,4 +126,15 @@ export function repairSets<Cause>(
   return extend([[]], [], 0);
 }
 
+/** The sets that remain minimal if only the causes for which `counts` holds are compared. */
+export function smallestOf<Cause>(
+  sets: Sets<Cause>,
+  counts: (cause: Cause, set: readonly Cause[]) => boolean,
+): Sets<Cause> {
+  const roots = sets.map((set) => set.filter((cause) => counts(cause, set)));
+  const isNeedless = (own: readonly Cause[] = []): boolean =>
+    roots.some((other) => other.length < own.length && other.every((cause) => own.includes(cause)));
+  return sets.filter((_, index) => !isNeedless(roots[index]));
+}
+
 export const membersOf = <Cause>(sets: Sets<Cause>): readonly Cause[] => [...new Set(sets.flat())];

@@ -52,7 +52,9 @@ export async function injectRandomFault(arena, { pick, chance, below }) {
   const all = mappedRoles(arena.map);
   const ofKind = (kind) => all.filter((role) => role.kind === kind);
   const role = () =>
-    pick(ofKind(pick(['zookeeper', 'journalnode', 'journalnode', 'namenode', 'namenode', 'zkfc', 'datanode'])));
+    pick(ofKind(pick(['zookeeper', 'journalnode', 'journalnode', 'namenode', 'namenode', 'zkfc', 'datanode']))) ??
+    // A cluster with manual failover may have no ZKFC.
+    pick(all);
   const host = () => pick(arena.map.hosts).name;
   const party = () => (chance(0.5) ? host() : role().id);
   const some = (first = role()) => [
@@ -124,7 +126,7 @@ export async function injectRandomFault(arena, { pick, chance, below }) {
       2,
       on(
         'expire',
-        () => [pick(ofKind('zkfc'))],
+        () => [pick(ofKind('zkfc'))].filter(Boolean),
         (roles) => attempt(each('expireSession')(roles)),
       ),
     ],

@@ -1,5 +1,4 @@
 /** The failover or the problem that `subjectOf` has chosen, as plain data without prose, so that a page can word it. */
-import { stepCulprits } from '../../account/awaited.js';
 import { PHASES, type Phase } from '../../account/failover.js';
 import { holdupsOf, type Outage } from '../../account/outage.js';
 import { frozenActiveOf, progressOf, waitOf, type Progress, type Wait } from '../../account/progress.js';
@@ -17,7 +16,7 @@ import type { Service } from '../history/clients.js';
 import { outageOfLast, waitedMsOf } from '../history/outages.js';
 import { servingOf } from '../history/service.js';
 import { roleIn } from '../history/status.js';
-import { outlookOf, type Outlook } from '../outlook.js';
+import { obstructionsOf, outlookOf, type Outlook } from '../outlook.js';
 import type { Scene } from '../scene.js';
 import { subjectOf, type Subject } from '../subject.js';
 import { replacedOf, type PictureReplaced } from './picture-replaced.js';
@@ -164,7 +163,7 @@ function takeoverOf(scene: Scene, service: Service, subject: Subject): PictureTa
     return {
       ...shown,
       ...(roleIn(history.status, takeover.to)?.state !== 'running' && { to: undefined, absentTo: takeover.to }),
-      obstructions: obstructingCauses(account, progress),
+      obstructions: otherThan(shown.causes, distinctCauses(obstructionsOf(account, progress))),
       steps: isUnderWay ? [...shown.steps, ...openSteps(account, progress, nowMs)] : shown.steps,
       lengthMs: Math.max(0, nowMs - takeover.beganMs),
     };
@@ -192,12 +191,6 @@ function withoutFailover(account: Account, outage: Outage, begun: Takeover | und
     causes,
     holdups: holdupPictures(account, outage, causes),
   };
-}
-
-/** The faults that `obstructionsOf` names, as typed values. */
-function obstructingCauses(account: Account, progress: Progress): readonly PictureCause[] {
-  const faults = stepCulprits(account, progress).filter(({ isEffect }) => !isEffect);
-  return otherThan(causesOf(account, progress.takeover), distinctCauses(faults));
 }
 
 function holdupPictures(account: Account, outage: Outage, named: readonly PictureCause[]): readonly PictureHoldup[] {

@@ -1,6 +1,6 @@
 /** What the failover panel states about one nameservice: the subject that `subjectOf` has chosen. */
 import { lengthOf } from '../../account/outage.js';
-import { causeText } from '../../account/parts.js';
+import { causeText, distinctParts } from '../../account/parts.js';
 import { repairMsIn } from '../../account/repairs.js';
 import { setbackText, waitOf, type Progress, type Wait } from '../../account/progress.js';
 import { timeLeftOf, type Bound, type TimeLeft } from '../../account/time-left.js';
@@ -94,10 +94,11 @@ export function servicePanel(
     const steps = needsRepair ? next : [];
     const shown = findingItems(scene, withoutLossOf(from, obstacles), width);
     const minor = (item: PanelItem): PanelItem => ({ ...item, topic: 'finding' });
+    const obstructions = obstructionsOf(account, progress);
     const running = [
       ...(setback === undefined ? [] : [textItem('setback', [span(setbackText(setback), alarm)], width)]),
       ...holdupItems(
-        obstructionsOf(account, progress).map((text) => `Held up by: ${text}`),
+        obstructions.length > 0 ? [`Held up by: ${causeText({ parts: distinctParts(obstructions) })}`] : [],
         width,
       ),
       // One more attempt's timer matters less than the phase that is being repeated.

@@ -27,8 +27,8 @@ test.each([...SAMPLE, ...REGRESSIONS, ...productionSeeds(3)])(
 );
 
 /**
- * The lock moves, no promotion succeeds, and the old active returns, wins the lock and aborts without a write. The
- * panel takes that return for a recovery and counts anew, so the simulator's events are the truth here.
+ * The lock moves, no promotion succeeds, and the old active returns, wins the lock and aborts without a write. That
+ * return is no recovery. The simulator's events are the truth here.
  */
 describe.each([432_040, 592_164, 868_926])('an old active that returns in vain, in the run %i', (seed) => {
   const runs = trialsOf(recordRun);
@@ -46,7 +46,7 @@ describe.each([432_040, 592_164, 868_926])('an old active that returns in vain, 
     }
   });
 
-  test.fails('the panel has them too', async () => {
+  test('the panel has them too', async () => {
     expect((await judgeExplain(await runs.of(seed))).flatMap(({ differences }) => differences)).toEqual([]);
   });
 });
