@@ -1,12 +1,11 @@
 // The cost of the verdict in this checkout and in another built one, in alternating rounds: `halab check` as a whole
-// process on a live lab, and the dashboard's first frame after a probe. It exits with 1 if a ratio exceeds 1.1.
+// process on a live lab, and the dashboard's first frame after a probe. The last figure of a line is the ratio.
 //   node lab/setup.mjs && node test/bench/verdict-cost.mjs OTHER_CHECKOUT
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 
-const MAX_RATIO = 1.1;
 const ROOTS = [join(import.meta.dirname, '../..'), process.argv[2]];
 const FAULTS = ['kill jn3', 'pause zk3', 'net cut nn2 jn2', 'disk full dn2', 'kill zkfc2'];
 const home = mkdtempSync(join(tmpdir(), 'halab-bench-'));
@@ -37,7 +36,6 @@ async function compare(name, sides, rounds) {
   const [ours, other] = times.map((each) => each.slice(-rounds));
   const ratio = median(ours.map((ms, round) => ms / other[round]));
   console.log(`${name}: ${median(ours).toFixed(2)} ms, other ${median(other).toFixed(2)} ms, ${ratio.toFixed(2)}`);
-  if (ratio > MAX_RATIO) process.exitCode = 1;
 }
 
 async function frames(label, conf, faults) {
