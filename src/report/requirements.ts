@@ -52,6 +52,8 @@ const ROWS: Readonly<Record<string, Entry>> = {
 const BRANCHES = ['takeover', 'successor', 'release', 'candidate', 'election', 'fencing', 'promotion', 'service'];
 /** These are about races, and are shown only if there is one. */
 const RACES = ['outlasts', 'fairTurn'];
+/** Nothing is known of these while the NameNode has no majority of the JournalNodes. */
+const OF_JOURNAL = ['recovering', 'current'];
 
 function evidenceOf(problems: Problems): readonly string[] {
   const reasons = reasonSentences(problems.flatMap(({ why }) => why ?? []));
@@ -84,7 +86,11 @@ function rowsOf(need: Need, depth: number, assessment: Assessment, isUnknown = f
   if (need.level === undefined && (isUnknown || RACES.includes(need.name))) return [];
   if (!BRANCHES.includes(need.name)) return title === undefined ? [] : [leafRow(need, depth, assessment)];
   const isAbsent = isUnknown || (need.name === 'candidate' && !assessment.cluster.role(need.roles[0])?.answers);
-  const below = need.parts.flatMap((part) => rowsOf(part, depth + Number(title !== undefined), assessment, isAbsent));
+  const lacksJournal = need.parts.some((part) => part.name === 'journalOf' && !isUsable(part));
+  const below = need.parts.flatMap((part) => {
+    const isHidden = isAbsent || (lacksJournal && OF_JOURNAL.includes(part.name));
+    return rowsOf(part, depth + Number(title !== undefined), assessment, isHidden);
+  });
   if (title === undefined || below.length === 0) return below;
   const isUnseen = answerOf(need) === 'yes' && below.some(({ evidence, answer }) => answer === 'maybe' && evidence);
   const answer =

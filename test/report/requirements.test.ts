@@ -66,6 +66,14 @@ test('nothing is said to hold of a NameNode that is down', () => {
   expect(titles).toContain('nn2 passes its health check');
 });
 
+test.each([
+  ['cut off', fault(cut('nn2', 'jn1 jn2'))],
+  ['down', dead('jn1 jn2')],
+  ['stopped', stopped('jn2 jn3')],
+])('nothing is said to hold of the edits while the JournalNodes are %s', (_, change) => {
+  expect(rowsAfter(change).filter(({ title }) => title.startsWith('They '))).toEqual([]);
+});
+
 test('a race has a row only while there is one', () => {
   const safe = set('nn3', { safeMode: true, safeModeReason: 'extension' });
   expect(impaired(THREE_NAMENODES, safe)).toContain('maybe: nn3 does not keep the lock without serving');
