@@ -61,7 +61,7 @@ export const BINDINGS = {
   source: { keys: ['s'], label: 's', scope: 'Logs', footer: 'role', help: 'Show one role after another, or all' },
   wrap: { keys: ['W'], label: 'W', scope: 'Logs', footer: 'wrap', help: 'Wrap long lines, or cut them' },
   log: { keys: ['l'], label: 'l', scope: 'all', footer: 'log', help: "Open the selected role's log" },
-  readiness: { keys: ['c'], label: 'c', scope: 'all', help: 'Show the whole failover panel and all findings' },
+  readiness: { keys: ['c'], label: 'c', scope: 'all', help: 'Show the failover, all findings and the requirements' },
   move: { keys: ['up', 'down', 'home', 'end'], label: '↑ ↓ Home End', scope: 'all', help: 'Select a role or a row' },
   scroll: {
     keys: ['pageup', 'pagedown'],
