@@ -64,7 +64,8 @@ export function findingOf(judgement: Judgement, all: readonly Judgement[]): Read
   const others = judgement === vacancy ? otherCausesOf(judgement) : [];
   const isOnlyCause = problems.every(({ phrase }) => roots.some((cause) => cause.phrase === phrase));
   const effect = title ?? (severity === 'not-ready' && (concern.summary || !isOnlyCause) ? summary : undefined);
-  const cause = statementsText([...roots, ...others]);
+  // A setting or a state is harder to see than a process that is down, so a short line must not cut it off.
+  const cause = statementsText([...others, ...roots]);
   const isFirst = ({ causes }: Problem): boolean => causes.some(({ target }) => target === plan[0]?.target);
   const deciding = problemsBehind(concern.need).find(isFirst) ?? problems[0];
   const ref = concern.condition ?? deciding?.condition ?? CONDITIONS[id];

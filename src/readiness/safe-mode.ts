@@ -8,7 +8,7 @@ import type { Cluster } from './cluster.js';
 import { contactProblems } from './data-nodes.js';
 import { dueToDisk, holdProblems, newLink } from './infrastructure.js';
 import { hasFailed, having, notObserved, problemOf, problemsBehind, type Need, type Problems } from './problem.js';
-import { act, advise, decision, idsOf, readLog, waitFor, type Repair } from './repair.js';
+import { act, advise, decision, idsOf, readLog, waitFor, withPurpose, type Repair } from './repair.js';
 
 const IN_SAFE_MODE = '{} {is|are} in safe mode';
 const REPORTS = 'safe-mode/block-reports';
@@ -47,7 +47,9 @@ export function safeModeProblems(cluster: Cluster, nameNode: RoleState): Problem
       if (missing !== undefined) {
         // The reports should come first, but what holds them up is no cause of this safe mode.
         const { need, repair, condition } = reportsOf(cluster, nameNode);
-        return because([evidence, missing], { ...(firstRepairOf(need) ?? repair), transient: false }, condition);
+        const first = firstRepairOf(need);
+        const step = first ? withPurpose(first, `, so that ${id} gets its block reports`) : repair;
+        return because([evidence, missing], { ...step, transient: false }, condition);
       }
       // Without an address, the command would also end another NameNode's wait for its block reports.
       const leave = cluster.dfsadminAt(nameNode, '-safemode leave');

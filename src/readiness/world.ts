@@ -35,8 +35,8 @@ export function worldOf(cluster: Cluster): ObservedWorld {
   const zkfcOf = (nameNode: RoleState): RoleState | undefined =>
     map.automaticFailover ? cluster.zkfcOf(nameNode) : undefined;
   const others = cluster.ofKind('namenode').filter((each) => !actives.includes(each));
-  // An observer is made a standby only if no other NameNode could become one.
-  const hasStandby = others.some((each) => !isObserver(each) && !lacksEdits(each));
+  // An observer counts only if no other NameNode could become a standby, or if none runs during an outage.
+  const hasStandby = others.some((it) => !isObserver(it) && !lacksEdits(it) && (actives.length > 0 || it.answers));
   const contenders = others.filter((each) => zkfcOf(each)?.answers && zkfcOf(each)?.inElection !== false);
   const former = active ?? cluster.role(service.breadcrumb);
   const attempts = shared((zkfc: RoleState, target: RoleState) => attemptsOf(cluster, zkfc, target));

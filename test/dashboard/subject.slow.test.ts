@@ -177,7 +177,7 @@ const fencedBy = async (methods) => ({ drafted: await settings('dfs.ha.fencing.m
 
 test('a stuck failover has its cause in the verdict, and a step in the panel', async () => {
   const text = await screenAfter(['kill nn1', 8000], SIZES[0], await fencedBy('shell(/bin/false)'));
-  expect(text).toContain('no NameNode is active (the fencing command always fails)');
+  expect(text).toContain('no NameNode is active (the fencing command always fails;');
   expect(text).toMatch(/is stuck[\s\S]*Next: Start nn1, so that nn1 needs no fencing\. +:start nn1/);
 });
 

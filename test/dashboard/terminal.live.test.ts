@@ -89,7 +89,7 @@ const LIVE = {
   enter: ['enter', /jn2: JournalNode on m2/],
   back: ['escape', /┌ m1/],
   help: ['?', /Act on the lab/, '?', /┌ m1/],
-  readiness: ['c', /will HDFS come back[\s\S]*Not verified/, 'c', /┌ m1/],
+  readiness: ['c', /will HDFS come back[\s\S]*Requirements\n yes +Detect/, 'end', /Not verified/, 'c', /┌ m1/],
   allEvents: ['d', /showing all events/],
   scroll: ['pageup pageup', /10 events back/, 'pagedown', / 5 events back/, 'd', /\n\nk kill/],
   filter: ['/ promised enter', /Events.*\n(.*promised epoch.*\n)+\n*filter: promised/, 'escape', /\n\nk kill/],

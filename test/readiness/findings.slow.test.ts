@@ -98,7 +98,7 @@ const CASES = [
   [
     'fencing',
     ['kill nn1', 10_000],
-    'not ready: no NameNode is active (nn1 is down; the fencing command has a comma)',
+    'not ready: no NameNode is active (the fencing command has a comma; nn1 is down)',
     fencing('shell(echo a,b)'),
   ],
   ['fencing', ['power m1', 20_000], 'not ready: no NameNode is active (m1 has no power)', fencing('sshfence')],

@@ -88,7 +88,7 @@ test('only --verbose lists what cannot be verified, and no line is longer than 1
   await perform(cluster, ['kill zk1 zk2']);
   const { stdout } = await cluster.halab('check --verbose');
   expect(stdout).toContain('Remedy');
-  expect(stdout).toMatch(/\nRequirements\n[\s\S]*\n {2}no +A ZooKeeper leader has a quorum\. 1 of 3\./);
+  expect(stdout).toMatch(/\nRequirements\n[\s\S]*\n {2}no +A ZooKeeper leader has a quorum\. 0 of 3\./);
   expect(stdout.split('\n').filter(({ length }) => length > 120)).toEqual([]);
 });
 
@@ -141,18 +141,18 @@ test.for([
   [['disk full datanode'], 'failover is manual', PROMOTE, MANUAL],
   [['net cut namenode datanode'], 'failover is manual', PROMOTE, MANUAL],
   [['hold safe-mode namenode'], 'failover is manual', PROMOTE, MANUAL],
-  [['kill nn1'], 'nn1 is down; the fencing command always fails', 'start nn1', fencing('shell(/bin/false)')],
-  [['kill nn1'], 'nn1 is down; the fencing command has a comma', 'start nn1', fencing('shell(echo a,b)')],
+  [['kill nn1'], 'the fencing command always fails; nn1 is down', 'start nn1', fencing('shell(/bin/false)')],
+  [['kill nn1'], 'the fencing command has a comma; nn1 is down', 'start nn1', fencing('shell(echo a,b)')],
   [
     ['stop datanode', 'kill nn1'],
-    'nn1 is down; the fencing command always fails',
+    'the fencing command always fails; nn1 is down',
     'start nn1',
     fencing('shell(exit 1)'),
   ],
-  [['kill m1'], 'm1 is down; the fencing command always fails', 'start m1', fencing('shell(/bin/false)')],
+  [['kill m1'], 'the fencing command always fails; m1 is down', 'start m1', fencing('shell(/bin/false)')],
   ...['kill zkfc2', 'stop zkfc3', 'pause zkfc2'].map((step) => [
     [step, 'kill nn1'],
-    'nn1 is down; the fencing command always fails',
+    'the fencing command always fails; nn1 is down',
     'start nn1',
     fencing('shell(/bin/false)'),
     { nameNodes: 3 },
@@ -201,7 +201,7 @@ test.for([
   [[...NO_JOURNAL, 'net cut namenode jn1'], `the link is cut between nn1, nn2 and jn1; ${JOURNAL_DOWN}`],
   [['pause journalnode', 'net isolate jn1', 'kill nn1'], 'jn1 is isolated; jn1, jn2, jn3 are paused'],
   [[...NO_JOURNAL, 'net unresolve m3'], `DNS fails for m3; ${JOURNAL_DOWN}`],
-  [['kill nn1', 'net unresolve m2'], 'DNS fails for m2; failover is manual', MANUAL],
+  [['kill nn1', 'net unresolve m2'], 'failover is manual; DNS fails for m2', MANUAL],
   [['net cut m3 m2', 'kill m1'], 'm1 is down', {}, { zookeepers: 1 }],
   [['kill jn3', 'pause m1'], 'm1 is paused', {}, { zookeepers: 1 }],
 ])('after %j, the causes that matter are: %s', async ([steps, causes, settings, shape]) => {
@@ -226,7 +226,7 @@ test.for(['net cut nn2 journalnode', 'net cut nn2 jn2,jn3', 'net cut nn2 jn1,jn2
       return (await observe(cluster)).active;
     }
     const hanging = await withFence('shell(sleep infinity)');
-    expect(await hanging.check()).toMatch(/^NOT READY: no NameNode is active \([^)]+; the fencing command hangs\)/);
+    expect(await hanging.check()).toMatch(/^NOT READY: no NameNode is active \(the fencing command hangs; [^)]+\)/);
     expect(await activeAfterHealing(hanging)).toBeUndefined();
     expect(await activeAfterHealing(await withFence('shell(/bin/true)'))).toBe('nn2');
   },

@@ -192,7 +192,7 @@ testVerdicts([
     LOST_NN1,
   ],
   [
-    'not ready: no active NameNode answers (nn1 is paused; failover is manual)',
+    'not ready: no active NameNode answers (failover is manual; nn1 is paused)',
     [MANUAL, paused('nn1')],
     blocking('no-active', 'nn1 nn2', 'resume nn1', NO_WRITES),
     blocking('no-standby', 'nn1', 'resume nn1'),

@@ -127,7 +127,7 @@ testVerdicts([
 
   // A former active that runs obeys transitionToStandby.
   [
-    'not ready: no NameNode is active (nn1 is down; the fencing command always fails)',
+    'not ready: no NameNode is active (the fencing command always fails; nn1 is down)',
     [VACANT, fencing(FAILS)],
     noActive('start nn1', { nextStep: /nn1 needs no fencing/ }),
     blocking('no-standby', 'nn1', 'start nn1'),
@@ -141,7 +141,7 @@ testVerdicts([
   ],
   [
     'not ready: no NameNode is active ' +
-      '(connections are refused between zkfc2 and nn1; nn1 is unhealthy; the fencing command always fails)',
+      '(nn1 is unhealthy; the fencing command always fails; connections are refused between zkfc2 and nn1)',
     [DEMOTED, fencing(FAILS), fault(link('refuse', 'zkfc2', 'nn1'))],
     noActive('heal f1'),
     blocking('fencing', 'nn1 zkfc2', 'heal f1'),
@@ -224,7 +224,7 @@ test.each([
 test.each([
   ['the former active is down', VACANT, 'nn2', true],
   ['the former active is a standby again', [set('nn1', { haState: 'STANDBY' })], 'nn2', true],
-  ['the lock is free', VACANT, undefined, false],
+  ['the lock is free', [set('nn1', { haState: 'STANDBY' })], undefined, false],
 ])(
   "an observer's ZKFC blocks a failover while it holds the lock and its fencing hangs: %s",
   (_, state, holder, blocks) => {

@@ -385,7 +385,7 @@ testVerdicts([
     blocking('no-datanode', 'dn1 dn2 dn3', 'heal f1'),
   ],
   [
-    `not ready: no NameNode is active (nn1 is down; ${MISSING})`,
+    `not ready: no NameNode is active (${MISSING}; nn1 is down)`,
     [VACANT, stored('nn2', { missingTxid: '21' })],
     noActive('start nn1'),
     blocking('no-standby', 'nn1', 'start nn1'),
@@ -398,7 +398,7 @@ testVerdicts([
     risk('no-standby', 'nn1', 'start nn1'),
   ],
   [
-    `not ready: no NameNode is active (nn1 is down; ${MISSING})`,
+    `not ready: no NameNode is active (${MISSING}; nn1 is down)`,
     [VACANT, stored('nn2', { missingTxid: '21' }), configured('nn2', { tailsInProgress: true })],
     noActive('start nn1'),
     blocking('no-standby', 'nn1', 'start nn1'),

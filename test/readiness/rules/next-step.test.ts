@@ -219,7 +219,7 @@ test.each([
     'a NameNode that is down is closer than an observer',
     [VACANT, set('nn2', { haState: 'OBSERVER' })],
     'start nn1',
-    'active (nn1 is down)',
+    'active (nn2 is in the observer state; nn1 is down)',
   ],
   [
     'one start serves either NameNode',
@@ -273,7 +273,7 @@ test.each([
     'haadmin cannot resolve the standby',
     [MANUAL, dead('nn1'), fault(link('unresolved', 'clients', 'm2'))],
     'heal f1',
-    'active (DNS fails for m2; nn1 is down; failover is manual)',
+    'active (failover is manual; DNS fails for m2; nn1 is down)',
   ],
   [
     'its ZKFC needs no link from the clients',
@@ -285,7 +285,7 @@ test.each([
     'haadmin cannot reach the standby',
     [MANUAL, dead('nn1'), fault(link('refuse', 'clients', 'nn2'))],
     'heal f1',
-    'active (connections are refused',
+    'active (failover is manual; connections are refused',
   ],
   ['a real cluster has lost both NameNodes', [WATCHED, refusing('nn1 nn2')], undefined, 'active (nn1, nn2 are down)'],
 ])('no NameNode is active, and %s', (_, changes, command, causes) => expectStep(changes, command, causes));
