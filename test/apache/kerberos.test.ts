@@ -23,7 +23,7 @@ test("halab's clients work across a failover, others are rejected, and check nam
 
   await lab.well('stale-keytab', 'jn3');
   expect(JSON.parse((await lab.halab('check', '--json')).out).findings).toMatchObject([
-    { id: 'journal-degraded', roles: ['jn3'], evidence: expect.stringContaining('keytab') },
+    { id: 'stale-keytab', roles: ['jn3'], evidence: expect.stringContaining('keytab') },
   ]);
   await lab.well('heal');
 
