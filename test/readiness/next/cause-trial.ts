@@ -86,8 +86,14 @@ function causesIn(headline, finding, { findings, roles }) {
       each.rootCauses.length === 0 &&
       (each.id === 'no-active' ? /^haadmin -transitionToStandby/ : /^(hdfs|haadmin|restart)/).test(commandOf(each)),
   );
+  // The step may begin another plan than the one that needs the observer.
+  const observers = roles
+    .filter(({ id }) => finding.otherCauses?.includes(`${id} is in the observer state`))
+    .map(({ id }) => ({ type: 'command', target: `haadmin -transitionToStandby --forcemanual ${id}`, summary: id }))
+    .filter(({ target }) => states.every((each) => commandOf(each) !== target));
   return [
     ...finding.rootCauses,
+    ...observers,
     ...(headline.includes('fencing command') ? [{ type: 'fencing', summary: 'the fencing command' }] : []),
     ...states
       .filter((each) => each === finding || each.blocksPromotion)
