@@ -1,7 +1,9 @@
 /** `predict`: failure times and findings from configuration files. */
 import { availableParallelism } from 'node:os';
 import { LabError } from '../base/errors.js';
+import { asText } from '../cluster/plan/shape.js';
 import { withNextStep } from '../config/generators/next-step.js';
+import { parseBudget } from '../predict/budget.js';
 import { FAILURE_NAMES } from '../predict/failure-name.js';
 import { predict as runPrediction, type PredictListener } from '../predict/predict.js';
 import type { Report } from '../predict/prediction.js';
@@ -24,15 +26,35 @@ export function quantity(option: string, given: number | string = 0): number {
   });
 }
 
+/** Throws LabError `USAGE` for options that contradict each other. */
+function checkCombination({ maxOutage, measure, vary, runs = DEFAULT_RUNS }: PredictOptions): void {
+  const option = maxOutage !== undefined ? '--max-outage' : measure === true ? '--measure' : undefined;
+  if (option === undefined) return;
+  const refuse = (problem: string, remedy: string): never => {
+    throw new LabError('USAGE', `${option} ${problem}`, { remedy });
+  };
+  if (vary !== undefined) refuse('cannot be combined with --vary', 'Try one value with --set KEY=VALUE.');
+  if (Number(runs) === 0) refuse('needs simulated runs', 'Remove --findings.');
+  if (Number(runs) === 1 && maxOutage !== undefined)
+    refuse('needs the slowest run, and a single run is the median', 'Use --runs 2 or more.');
+}
+
 /** `source` is a topology file or a configuration directory. */
-export async function predict(source: string, options: PredictOptions = {}): Promise<Report> {
+export async function predict(source: string, options: PredictOptions & PredictListener = {}): Promise<Report> {
   const { failures = FAILURE_NAMES, runs = DEFAULT_RUNS, seed = 1, jobs = availableParallelism() } = options;
   for (const name of failures) checkChoice('failure', name, FAILURE_NAMES);
+  checkCombination(options);
+  const { maxOutage } = options;
+  const measure = async (predicted: Report): Promise<Report> =>
+    (await import('./predict-live.js')).withMeasurements(predicted, options);
   const report = await runPrediction({
     ...options,
-    onFindings: (head) => (options as PredictListener).onFindings?.(withStepInFindings(head)),
+    onFindings: (head) => options.onFindings?.(withStepInFindings(head)),
     source,
-    failures,
+    failures: [...new Set(failures)],
+    keys: { hadoop: asText(options.config), zoo: asText(options.zoo) },
+    budget: maxOutage === undefined ? undefined : parseBudget([maxOutage].flat(), options.failures),
+    measure: options.measure === true ? measure : undefined,
     namespaceSize: Math.round(quantity('namespaceSize', options.namespaceSize)),
     editRate: quantity('editRate', options.editRate),
     runs: wholeNumber('runs', runs, 0, 'runs'),

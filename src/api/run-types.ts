@@ -4,6 +4,7 @@ import type { TimedResult } from '../campaign/many.js';
 import type { ScenarioName } from '../campaign/scenario.js';
 import type { RuntimeOptions } from '../cluster/plan/shape.js';
 import type { Profile } from '../config/profile.js';
+import type { Settings } from '../cluster/plan/shape.js';
 import type { FailureName } from '../predict/failure-name.js';
 import type { ExpectationResult } from '../report/result.js';
 import type { RehearsedStep } from '../runbook/rehearsal/result.js';
@@ -84,6 +85,15 @@ export interface PredictOptions {
   readonly nameservice?: string | undefined;
   /** `KEY=a..b[:steps]` or `KEY=a,b,c`: compare several values of one key. */
   readonly vary?: string | undefined;
+  /** Hadoop properties that override the files. */
+  readonly config?: Settings | undefined;
+  /** Lines of zoo.cfg that override the files. */
+  readonly zoo?: Settings | undefined;
+  /** The budget: `30s`, `FAILURE=60s`, or a list of those. The result then has `budget`, and `advice` if it is missed. */
+  readonly maxOutage?: string | readonly string[] | undefined;
+  /** Also run each failure in a private lab, on the releases `hadoop` and `zookeeper` if they are specified. */
+  readonly measure?: boolean | undefined;
+  readonly signal?: AbortSignal | undefined;
   /** Threads. Default: one per core. */
   readonly jobs?: number | undefined;
   readonly onProgress?: (done: number, total: number) => void;

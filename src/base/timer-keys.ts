@@ -6,6 +6,7 @@ export const SESSION_TIMEOUT = 'ha.zookeeper.session-timeout.ms';
 export const CONNECT_TIMEOUT = 'ipc.client.connect.timeout';
 export const CONNECT_RETRY_INTERVAL = 'ipc.client.connect.retry.interval';
 export const GRACEFUL_FENCE_TIMEOUT = 'ha.failover-controller.graceful-fence.rpc-timeout.ms';
+export const GRACEFUL_FENCE_RETRIES = 'ha.failover-controller.graceful-fence.connection.retries';
 export const SSH_TIMEOUT = 'dfs.ha.fencing.ssh.connect-timeout';
 export const ACTIVATION_TIMEOUT = 'ha.failover-controller.new-active.rpc-timeout.ms';
 export const JOURNAL_TIMEOUT = 'dfs.qjournal.write-txns.timeout.ms';

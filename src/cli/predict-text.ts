@@ -1,16 +1,25 @@
 /** A prediction in words for a terminal: times, the phases with the keys that govern them, findings. */
-import { isAbsolute, relative } from 'node:path';
 import { FAILURE_NAMES } from '../predict/failure-name.js';
 import { failureOf } from '../predict/failure.js';
-import { SEVERITIES, type Finding, type Where } from '../predict/finding.js';
+import { SEVERITIES, type Finding } from '../predict/finding.js';
 import { additionOf, type Addition } from '../predict/apache.js';
 import type { Governing, Predicted, Report, Varied } from '../predict/prediction.js';
-import type { Outcome, Spread } from '../predict/sample.js';
-import type { Scale } from '../predict/scale.js';
+import type { Outcome } from '../predict/sample.js';
+import {
+  assumptionsOf,
+  oneLine,
+  outageCells,
+  runErrors,
+  seconds as number,
+  shortPath,
+  whereText,
+  worstFirst,
+} from '../predict/output/words.js';
 import { addKnownBugs } from '../bugs/review-text.js';
 import { PLAIN_STYLE, TextPage, type TextStyle } from '../report/text-page.js';
 import { PHASE_WORDS, phaseWords, plural } from '../report/words.js';
 import { table } from '../tools/shared/terminal.js';
+import { budgetText, tableText } from './predict-budget-text.js';
 
 /** Phases shorter than this say nothing. */
 const WORTH_MS = 100;
@@ -30,25 +39,10 @@ export function subjectText({ source, nameservice, profile, hosts, runs, seed }:
   return wrapped(`${source}${what}${how}`, columns, '');
 }
 
-function assumptionsText({ hadoop, hosts, runs, scale, notes, varied, knownBugs }: Report, columns: number): string {
-  const isChosen = knownBugs.some(({ product }) => product === 'hadoop');
-  return [
-    `assumes the defaults of Hadoop ${hadoop}${isChosen ? '' : '; --hadoop selects a release and lists its bugs'}`,
-    ...(runs === 0 || hosts === 0 ? [] : [scaleText(scale, varied !== undefined)]),
-    ...notes,
-  ]
+const assumptionsText = (report: Report, columns: number): string =>
+  assumptionsOf(report)
     .map((note) => wrapped(note, columns, '  '))
     .join('\n');
-}
-
-function scaleText({ namespaceSize, editRate }: Scale, isVaried: boolean): string {
-  const small = 'the simulated times hold for a small, idle namespace';
-  if (namespaceSize === 0 && editRate === 0)
-    return `${small}; --namespace-size and --edit-rate add quota initialization and edit replay`;
-  const [names, edits] = [namespaceSize, editRate].map((value) => value.toLocaleString('en-US'));
-  const load = `${names} files and directories and ${edits} edits per second`;
-  return `${small}; ${isVaried ? 'the last lines give' : 'ON APACHE includes'} the time for ${load}`;
-}
 
 /** The whole output if nothing was simulated. */
 export function reviewText(report: Report, columns: number, isBrief: boolean): string {
@@ -62,27 +56,27 @@ export function reviewText(report: Report, columns: number, isBrief: boolean): s
   ].join('\n');
 }
 
-/** What follows the subject and the rows. With a varied key, its tables come first, and findings are counted. */
-export function tailText(report: Report, style: TextStyle, isBrief: boolean): string {
-  const { predicted, varied, scale, findings } = report;
+/** What follows the subject. With a varied key, its tables come first, and findings are counted. */
+export function resultText(report: Report, style: TextStyle, isBrief: boolean): string {
+  const { varied, scale, findings, budget } = report;
   const { width } = style;
+  const predicted = worstFirst(report);
   const assumptions = assumptionsText(report, width);
-  const extrapolated = predicted.flatMap(({ additions }) => additions).filter((each) => each.extrapolated);
   const parts =
     varied === undefined
       ? [
-          footnotesText(predicted, width),
+          outagesText(report, width),
+          ...runErrors(report).map((error) => wrapped(error, width, '')),
           assumptions,
           ...(isBrief
             ? [
-                slowPhasesText(predicted, width),
+                budget === undefined ? slowPhasesText(predicted, width) : '',
                 findingsText(report, width, true),
                 bugsText(report, width, true),
-                ...errorsText(predicted, width),
-                ...additionsText('* marks an extrapolation:', extrapolated, style),
                 wrapped(MORE_DETAIL, width, ''),
               ]
             : [findingsText(report, width, false), bugsText(report, width, false), phasesText(predicted, style)]),
+          budgetText(report, width),
         ]
       : [
           variedText(varied),
@@ -96,93 +90,35 @@ export function tailText(report: Report, style: TextStyle, isBrief: boolean): st
 
 // --- times
 
-const TITLE_COLUMNS = Math.max(...FAILURE_NAMES.map((name) => failureOf(name).title.length));
 const NAME_COLUMNS = Math.max(...FAILURE_NAMES.map((name) => name.length));
-const NOT_RESUMED = 'not within 2 min';
-/** Of each cell after the failure, with the gap that follows it. */
-const CELL_COLUMNS = [10, 13, 14, NOT_RESUMED.length];
+const NOT_RESUMED = 'over 2 min';
 
-/** Whether the table has room for the failures' titles. Otherwise it has their names, as `--failure` takes them. */
-const hasTitles = (columns: number): boolean => CELL_COLUMNS.reduce((a, b) => a + b, TITLE_COLUMNS + 2) <= columns;
-
-const labelOf = ({ title, failure }: Predicted, columns: number): string => (hasTitles(columns) ? title : failure);
-
-/** One row of the table, after the heading if it is the first. Columns are fixed, so rows can be printed one by one. */
-export function rowText(predicted: Predicted, isFirst: boolean, columns: number): string {
-  const row = (name: string, cells: readonly string[]): string => {
-    const figures = cells.map((cell, index) => `${cell}  `.padEnd(CELL_COLUMNS[index] ?? 0)).join('');
-    return `${name.padEnd(hasTitles(columns) ? TITLE_COLUMNS : NAME_COLUMNS)}  ${figures}`.trimEnd();
-  };
-  return [
-    ...(isFirst ? ['', row('FAILURE', ['MEDIAN', 'P5-P95', 'ON APACHE', 'CLIENT RESUMES'])] : []),
-    row(labelOf(predicted, columns), cellsOf(predicted)),
-  ].join('\n');
+/** The table of outages. It describes each failure if there is room. */
+function outagesText(report: Report, columns: number): string {
+  if (report.predicted.length === 0) return '';
+  const titles = ['what happens', ...worstFirst(report).map(({ title }) => title)];
+  const cells = outageCells(report);
+  const wide = tableText(cells.map((row, index) => [...row, titles[index] ?? '']));
+  if (wide.split('\n').every((line) => line.length <= columns)) return wide;
+  const pause = report.predicted.find(({ failure }) => failure === 'gc-pause');
+  return [tableText(cells), pause === undefined ? [] : `(${pause.failure} is ${pause.title})`].flat().join('\n');
 }
 
-function cellsOf({ outcome, additions, error, lastsUntilRepair }: Predicted): readonly string[] {
-  const { total } = outcome;
-  if (lastsUntilRepair && total !== undefined)
-    return [`down until a repair; the active aborts after ${medianText(outcome)}`];
-  return [
-    error !== undefined && total === undefined ? 'unknown' : medianText(outcome),
-    rangeText(total),
-    additions.length === 0 || total === undefined ? '' : withApacheText(total, additions),
-    applicationText(outcome),
-  ];
-}
-
-/** Explains each `+`, which marks a median that leaves out runs without an end. */
-function footnotesText(predicted: readonly Predicted[], columns: number): string {
-  return predicted
-    .flatMap((one) => {
-      const { total, ended, runs, limitMs, application } = one.outcome;
-      const { waited, spread } = application;
-      const late = spread === undefined ? 0 : waited - spread.count;
-      return [
-        ...(total !== undefined && ended < runs
-          ? [`${runs - ended} of ${runs} runs did not end within ${Math.round(limitMs / 1000)} s`]
-          : []),
-        ...(late > 0 ? [`${late} of ${waited} clients did not resume within 2 min`] : []),
-      ].map((text) => wrapped(`${labelOf(one, columns)}: ${text}`, columns, '+ '));
-    })
-    .join('\n');
-}
-
-function medianText({ total, ended, runs, limitMs }: Outcome): string {
-  if (total === undefined) return `never (${Math.round(limitMs / 1000)} s waited)`;
-  return `${number(total.median)} s${ended < runs ? '+' : ''}`;
-}
-
-function withApacheText({ p5, p95 }: Spread, additions: readonly Addition[]): string {
-  const mark = additions.some(({ extrapolated }) => extrapolated) ? '*' : '';
-  return `${number(p5 + sum(additions, 'leastMs'))}-${number(p95 + sum(additions, 'mostMs'))} s${mark}`;
-}
-
-function rangeText(total: Spread | undefined): string {
-  return total === undefined ? '' : `${number(total.p5)}-${number(total.p95)} s`;
-}
-
-function applicationText({ application: { waited, spread } }: Outcome): string {
-  if (waited === 0) return '';
-  if (spread === undefined) return NOT_RESUMED;
-  return `${number(spread.median)} s${spread.count < waited ? '+' : ''}`;
-}
-
-const sum = <K extends string>(all: readonly Readonly<Record<K, number>>[], key: K): number =>
-  all.reduce((total, each) => total + each[key], 0);
-
-/** `0`, `0.04`, `1.2`, `51`. */
-function number(ms: number): string {
-  const value = ms / 1000;
-  if (value < 0.005) return '0';
-  return value < 0.1 ? value.toFixed(2) : value < 20 ? value.toFixed(1) : value.toFixed(0);
+/** The simulated runs of a failure, without what Apache's daemons add. */
+function runsText({ outage, runs, limitMs }: Outcome): string {
+  const count = outage?.count ?? 0;
+  const rest =
+    count < runs ? [`${runs - count} of ${runs} runs did not end within ${Math.round(limitMs / 1000)} s`] : [];
+  const times = outage && `${number(outage.least)} to ${number(outage.most)} s, median ${number(outage.median)} s`;
+  return [times ?? [], rest].flat().join('; ');
 }
 
 // --- phases
 
 /** What to tune: for each failure, the first key with an effect on its longest phase. */
 function slowPhasesText(predicted: readonly Predicted[], columns: number): string {
-  const lines = predicted.flatMap(({ failure, outcome, governed }) => {
+  const lines = predicted.flatMap(({ failure, outcome, governed, withoutWrites }) => {
+    if (withoutWrites.kind !== 'ends' || (outcome.outage?.most ?? 0) < SLOW_MS) return [];
     const [longest] = outcome.phases.toSorted((a, b) => b.spread.median - a.spread.median);
     const key = governed.find(({ phase }) => phase === longest?.phase)?.keys.find(({ unseen }) => !unseen);
     if (longest === undefined || key === undefined || longest.spread.median < SLOW_MS) return [];
@@ -193,14 +129,9 @@ function slowPhasesText(predicted: readonly Predicted[], columns: number): strin
   return lines.length === 0 ? '' : ['Longest phases, and a key that governs each:', ...lines].join('\n');
 }
 
-const errorsText = (predicted: readonly Predicted[], columns: number): readonly string[] =>
-  [...new Set(predicted.flatMap(({ error }) => error ?? []))].map((error) =>
-    wrapped(`a run failed: ${error}`, columns, ''),
-  );
-
 function phasesText(predicted: readonly Predicted[], style: TextStyle): string {
   const timed = predicted.filter(({ outcome }) => outcome.runs > 0);
-  const blocks = timed.flatMap((one) => {
+  const blocks = timed.map((one) => {
     const { title, meaning, outcome, governed, additions } = one;
     const page = new TextPage(style);
     const addRow = (name: string, time: string, bar: string, keys: readonly Governing[]): void => {
@@ -221,15 +152,14 @@ function phasesText(predicted: readonly Predicted[], style: TextStyle): string {
     }
     const late = lateText(outcome);
     if (late !== undefined) addRow('client', late, '', one.applicationKeys);
-    if (meaning !== undefined) page.paragraph('  ', `Measured: ${meaning}`);
-    const heading = hasTitles(style.width) ? title : `${one.failure}: ${title}`;
-    return page.toString() === '' ? [] : [`${heading}\n${page.toString()}`];
+    if (meaning !== undefined) page.paragraph('  The phases: ', meaning);
+    page.paragraph('  Without writes: ', runsText(outcome));
+    return `${one.failure}: ${title}\n${page.toString()}`;
   });
   return [
     ...(blocks.length === 0 ? [] : ['Phases and the keys that govern them', ...blocks]),
-    ...errorsText(predicted, style.width),
     ...additionsText(
-      'The column ON APACHE adds:',
+      "Apache's daemons add:",
       timed.flatMap((one) => one.additions),
       style,
     ),
@@ -255,7 +185,7 @@ function lateText({ application: { waited, spread }, total }: Outcome): string |
 }
 
 function keyText({ key, value, line, file, source, unseen }: Governing): string {
-  const where = file === undefined || line === undefined ? source : `${short(file)}:${line}`;
+  const where = file === undefined || line === undefined ? source : `${shortPath(file)}:${line}`;
   return `${key}=${oneLine(value)} (${where}${unseen ? '; no effect in these runs' : ''})`;
 }
 
@@ -333,27 +263,6 @@ function findingText({ severity, title, why, where, remedy, condition }: Finding
     wrapped(why, columns, '  '),
     wrapped(`Fix: ${remedy}`, columns, '  '),
   ].join('\n');
-}
-
-function whereText({ key, value, file, line }: Where): string {
-  const place = file === undefined ? 'default' : line === undefined ? short(file) : `${short(file)}:${line}`;
-  const said = value === undefined ? (file === undefined ? `${key} is not set` : key) : `${key} = ${oneLine(value)}`;
-  return file !== undefined && line === undefined ? `${place}: ${said} (not set there)` : `${place}: ${said}`;
-}
-
-function oneLine(value: string | undefined): string {
-  return (value ?? '')
-    .trim()
-    .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => line !== '')
-    .join(', ');
-}
-
-/** Relative where that is shorter to read. */
-function short(file: string): string {
-  const path = relative(process.cwd(), file);
-  return isAbsolute(file) && !path.startsWith('..') ? path : file;
 }
 
 function wrapped(text: string, width: number, lead: string): string {

@@ -1,5 +1,6 @@
 /** Chooses the width, colour and character set of results, and prints them. */
 import { writeFile } from 'node:fs/promises';
+import { LabError, messageOf } from '../base/errors.js';
 import type { TextStyle } from '../report/text-page.js';
 import { outputStream } from '../tools/shared/embedding.js';
 import { notice, writeOut } from '../tools/shared/terminal.js';
@@ -26,4 +27,15 @@ export async function writeOutput(file: string, text: string, hint = ''): Promis
   if (file === '-') return void writeOut(text);
   await writeFile(file, text);
   notice(`wrote ${file}${hint}`);
+}
+
+/** Empties a report's file before the work begins: a bad path fails early, and an old report cannot pass for this one. */
+export async function reserveOutput(option: string, file: string | undefined): Promise<void> {
+  if (file === undefined || file === '-') return;
+  await writeFile(file, '').catch((cause: unknown) => {
+    throw new LabError('USAGE', `${option} ${file}: ${messageOf(cause)}`, {
+      remedy: 'Give a file in a directory that exists and is writable.',
+      cause,
+    });
+  });
 }

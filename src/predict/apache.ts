@@ -1,16 +1,17 @@
 /** What simulated runs cannot show: the time that Apache's programs add, and keys that matter only there. */
-import type { LoadedConfiguration } from '../config/hadoop/load.js';
 import type { Phase } from '../account/failover.js';
 import type { FailureName } from './failure-name.js';
 import { failureOf } from './failure.js';
 import type { Growth, Scale } from './scale.js';
+
+export const CHECK_INTERVAL = 'ha.health-monitor.check-interval.ms';
 
 /** Keys that have no effect in a simulated run, which has few edits and detects a broken connection at once. */
 export function unseenKeys(failure: FailureName, phase: Phase): readonly string[] {
   if (phase === 'catchUp' && failureOf(failure).measured === 'takeover')
     return ['dfs.ha.tail-edits.period', 'dfs.ha.log-roll.period'];
   const endsActive = failure === 'active-killed' || failure === 'active-stopped';
-  return phase === 'detect' && endsActive ? ['ha.health-monitor.check-interval.ms'] : [];
+  return phase === 'detect' && endsActive ? [CHECK_INTERVAL] : [];
 }
 
 /** What Apache's programs add to a simulated time, for this reason. */
@@ -27,13 +28,13 @@ export interface Addition {
 const FIRST_TIME: Addition = {
   phase: 'serve',
   leastMs: 300,
-  mostMs: 1200,
+  mostMs: 2500,
   why: 'the first transition to active is slower in a JVM that has not warmed up (measured)',
 };
 
-export function additionsOf(failure: FailureName, conf: LoadedConfiguration, scale: Scale): readonly Addition[] {
+export function additionsOf(failure: FailureName, checkIntervalMs: number, scale: Scale): readonly Addition[] {
   const hasTakeover = ['takeover', 'silence'].includes(failureOf(failure).measured);
-  return [...fixedAdditions(failure, conf), ...(hasTakeover ? scale.growth.map(additionOf) : [])];
+  return [...fixedAdditions(failure, checkIntervalMs), ...(hasTakeover ? scale.growth.map(additionOf) : [])];
 }
 
 export function additionOf({ step, count, leastMs, mostMs, measuredUpTo, extrapolated }: Growth): Addition {
@@ -46,7 +47,7 @@ export function additionOf({ step, count, leastMs, mostMs, measuredUpTo, extrapo
   return { phase: 'catchUp', leastMs, mostMs, why: `${what} (${basis})`, extrapolated };
 }
 
-function fixedAdditions(failure: FailureName, conf: LoadedConfiguration): readonly Addition[] {
+function fixedAdditions(failure: FailureName, checkIntervalMs: number): readonly Addition[] {
   switch (failure) {
     case 'active-killed':
     case 'active-stopped':
@@ -54,7 +55,7 @@ function fixedAdditions(failure: FailureName, conf: LoadedConfiguration): readon
         {
           phase: 'detect',
           leastMs: 0,
-          mostMs: conf.getTimeMs('ha.health-monitor.check-interval.ms'),
+          mostMs: checkIntervalMs,
           why: 'Hadoop detects a broken connection at the next health check; the lab detects it at once',
         },
         FIRST_TIME,
@@ -69,6 +70,7 @@ function fixedAdditions(failure: FailureName, conf: LoadedConfiguration): readon
         },
       ];
     case 'journal-majority-dark':
+    case 'gc-pause':
       return [];
     default:
       return [FIRST_TIME];

@@ -11,5 +11,6 @@ export const FAILURE_NAMES = [
   'journal-majority-dark',
   'active-stopped',
   'host-stopped',
+  'gc-pause',
 ] as const;
 export type FailureName = (typeof FAILURE_NAMES)[number];

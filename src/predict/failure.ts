@@ -10,12 +10,17 @@ import { createRpcClient } from '../wire/hadoop/rpc/client.js';
 
 /**
  * `takeover`: until another NameNode acknowledges a write. `silence`: the longest time without a write that HDFS
- * acknowledged. `ensemble`: the same of ZooKeeper. `end`: until the active NameNode is no more.
+ * acknowledged. `ensemble`: the same of ZooKeeper. `end`: until the active NameNode is no more. `pause`: the longest
+ * fault that causes no failover.
  */
-export type Measured = 'takeover' | 'silence' | 'ensemble' | 'end';
+export type Measured = 'takeover' | 'silence' | 'ensemble' | 'end' | 'pause';
+
+/** The pauses whose longest survived length is the price of shorter timers. */
+export const PAUSE_NAMES = ['gc-pause', 'zkfc-pause', 'network-pause'] as const;
+export type PauseName = (typeof PAUSE_NAMES)[number];
 
 export interface Failure {
-  readonly name: FailureName;
+  readonly name: FailureName | PauseName;
   readonly title: string;
   readonly measured: Measured;
   /** What the time means, where that is not the time to the next write. */
@@ -49,7 +54,7 @@ export const FAILURES: readonly Failure[] = [
   },
   {
     name: 'host-killed',
-    title: "all processes of the active's host are killed",
+    title: "the active's host has all processes killed",
     measured: 'takeover',
     needsZkfc: true,
     timer: 'session',
@@ -98,7 +103,7 @@ export const FAILURES: readonly Failure[] = [
   },
   {
     name: 'journal-majority-dark',
-    title: 'a majority of the JournalNodes is unreachable',
+    title: 'a JournalNode majority is unreachable',
     measured: 'end',
     meaning: 'until the active NameNode aborts; HDFS stays down until a majority answers and a NameNode is running',
     needsZkfc: false,
@@ -124,16 +129,45 @@ export const FAILURES: readonly Failure[] = [
     losesHost: true,
     strike: (stage) => stage.arena.stop(rolesWhere(stage, ({ host }) => host === stage.active.host)),
   },
+  {
+    name: 'gc-pause',
+    title: 'the longest GC pause without a failover',
+    measured: 'pause',
+    meaning: 'the longest pause that the active survives, whenever it begins',
+    needsZkfc: true,
+    timer: 'health',
+    strike: ({ arena, active }) => arena.pause([active]),
+  },
+  {
+    name: 'zkfc-pause',
+    title: "the active's ZKFC pauses",
+    measured: 'pause',
+    needsZkfc: true,
+    timer: 'session',
+    strike: ({ arena, zkfc }) => arena.pause(zkfc === undefined ? [] : [zkfc]),
+  },
+  {
+    name: 'network-pause',
+    title: "the active's host is cut off from the other hosts",
+    measured: 'pause',
+    needsZkfc: true,
+    timer: 'session',
+    losesHost: true,
+    strike: ({ arena, active }) => {
+      const others = arena.map.hosts.map(({ name }) => name).filter((name) => name !== active.host);
+      return arena.inflict({ type: 'cut', from: [active.host], to: others });
+    },
+  },
 ];
 
-export function failureOf(name: FailureName): Failure {
+export function failureOf(name: Failure['name']): Failure {
   return FAILURES.find((failure) => failure.name === name)!;
 }
 
 /** What haadmin asks of the ZKFC beside the NameNode that is to become active. */
-async function gracefulFailover({ arena, standby }: Stage): Promise<void> {
+async function gracefulFailover({ arena, standby, user }: Stage): Promise<void> {
   const zkfc = controllerOf(arena.map, standby.id)!;
-  const rpc = createRpcClient(arena.client('admin'), { user: 'hdfs' });
+  const rpc = createRpcClient(arena.client('admin'), { user });
   const timeoutMs = (await arena.configuration()).getTimeMs('ha.failover-controller.new-active.rpc-timeout.ms');
   try {
     await rpc.call(zkfcProtocol, 'gracefulFailover', { host: zkfc.address, port: zkfc.ports[0]! }, {}, { timeoutMs });

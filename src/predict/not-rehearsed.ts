@@ -81,7 +81,7 @@ function reviewOf(errors: readonly Finding[], words: readonly string[], overridd
   const [first, ...others] = errors;
   if (first === undefined) return { fields };
   const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
-  // `predict` does not see the values of --set.
+  // The values of --set may be secret, so the command does not repeat them.
   const isOfFiles = errors.every(({ where }) => where.every(({ key }) => !Object.hasOwn(overridden, key)));
   const next = isOfFiles ? `See \`halab predict ${words.map(shellWord).join(' ')}\`.` : 'Add --json for the remedy.';
   return { fields, line: printableLine(`Not rehearsed, and an error in production: ${first.title}${more}. ${next}`) };

@@ -2,30 +2,39 @@
 import { noNameservice, seenBy } from '../base/cluster-map.js';
 import { hasCode, LabError } from '../base/errors.js';
 import { checkOptionLimit } from '../base/limits.js';
-import { runOnThreads } from '../campaign/sim-thread.js';
 import { draftPlan, type Drafted, type KeyOverrides } from '../cluster/plan/draft.js';
+import { nameNodesOfPlan, observersOfPlan } from '../cluster/plan/plan.js';
 import { PRODUCTS } from '../cluster/plan/releases.js';
 import { unknownClasses } from '../config/hadoop/class-names.js';
 import { JOURNAL_RESOLUTION, resolvesJournalNames } from '../config/hadoop/later-settings.js';
 import { suffixesOf } from '../config/hadoop/names.js';
 import { withoutHa } from '../config/hadoop/without-ha.js';
 import type { Profile } from '../config/profile.js';
+import { judge, type Budget } from './budget.js';
 import type { FailureName } from './failure-name.js';
 import { failureOf } from './failure.js';
 import { findingsOf } from './findings.js';
 import { chosenVersion, knownBugsOf } from './known-bugs.js';
-import { predictedOf, type Predicted, type Report, type Varied } from './prediction.js';
+import {
+  errorOf,
+  predictedOf,
+  samplesOf,
+  type Predicted,
+  type Report,
+  type Varied,
+  type VariedPoint,
+} from './prediction.js';
 import { refusalsOf } from './refusals.js';
 import { keysInEffect } from './roles.js';
-import type { Answer, Measurer } from './runs.js';
-import { outcomeOf, type Job, type Sample } from './sample.js';
+import { Pool, type Measurer } from './runs.js';
+import { outcomeOf } from './sample.js';
 import { slowActivation } from './rules/health.js';
 import { commandsNotRun } from './rules/fencing.js';
 import { hasOnlyObservers, laterZooKeys } from './rules/later-releases.js';
 import { scaleOf } from './scale.js';
+import { jobsOf, type Simulation } from './simulation.js';
 import { readSubject, type Subject } from './subject.js';
-import { timingOf } from './timing.js';
-import { parseVariation, withValue } from './vary.js';
+import { parseVariation, withValue, type Variation } from './vary.js';
 import { replacedLines } from '../base/replaced-keys.js';
 import { replacedByProfile } from '../cluster/replaced-by-profile.js';
 
@@ -33,8 +42,10 @@ import { replacedByProfile } from '../cluster/replaced-by-profile.js';
 export interface PredictListener {
   /** Receives the findings and notes before the first simulated run. */
   readonly onFindings?: (report: Report) => void;
-  /** Receives each failure when its last run has ended. Not called for a varied key. */
-  readonly onPredicted?: (predicted: Predicted) => void;
+  /** Receives the number of runs that the search for advice has made. */
+  readonly onSearch?: (runs: number) => void;
+  /** Receives a line about each step of a measurement. */
+  readonly onMeasure?: (text: string) => void;
 }
 
 export interface PredictOptions extends PredictListener {
@@ -59,6 +70,12 @@ export interface PredictOptions extends PredictListener {
   readonly threads: number;
   /** `KEY=a..b[:steps]` */
   readonly vary?: string | undefined;
+  /** Values that override the files. */
+  readonly keys?: KeyOverrides | undefined;
+  readonly budget?: Budget | undefined;
+  /** Adds the times of live labs to the report. */
+  readonly measure?: ((report: Report) => Promise<Report>) | undefined;
+  readonly signal?: AbortSignal | undefined;
   readonly begin: () => Measurer;
   readonly onProgress?: (done: number, all: number) => void;
 }
@@ -66,7 +83,7 @@ export interface PredictOptions extends PredictListener {
 /** Rejects LabError: `USAGE` of the variation, `BAD_CONFIG` without HA, and what readSubject rejects with. */
 export async function predict(options: PredictOptions): Promise<Report> {
   const { source, profile, seed, namespaceSize = 0, editRate = 0 } = options;
-  const subject = await readSubject(source, options.hadoop, options.env);
+  const subject = await readSubject(source, options.hadoop, options.env, options.keys);
   const { version: hadoop, defaults } = subject.release;
   const variation = options.vary === undefined ? undefined : parseVariation(options.vary, suffixesOf(subject.conf));
   const total = options.runs * options.failures.length * (variation?.values.length ?? 1);
@@ -90,9 +107,10 @@ export async function predict(options: PredictOptions): Promise<Report> {
       refused.push(error);
       return undefined;
     });
-  const whole = await draftWith({});
-  const keys = whole === undefined ? onlyOf(subject, nameservice) : {};
-  const usable = keys.hadoop === undefined ? whole : await draftWith(keys);
+  const whole = await draftWith(options.keys ?? {});
+  const only = whole === undefined ? onlyOf(subject, nameservice) : undefined;
+  const keys = { ...options.keys, hadoop: { ...options.keys?.hadoop, ...only } };
+  const usable = only === undefined ? whole : await draftWith(keys);
   const drafted = usable && { ...usable, draft: seenBy(usable.draft, nameservice ?? usable.draft.nameservice) };
   if (whole !== undefined) refused.push(...(await refusalsOf(whole)));
   const standby = subject.roles.nameNodes.find(({ nameserviceId }) => nameserviceId === nameservice);
@@ -131,29 +149,6 @@ export async function predict(options: PredictOptions): Promise<Report> {
       ? ['zookeeper-leader-killed is left out: with fewer than two ZooKeeper servers there is no leader election']
       : []),
   ];
-  const rounds =
-    drafted === undefined || runs === 0
-      ? []
-      : variation === undefined
-        ? [{ value: undefined, keys }]
-        : variation.values.map((value) => ({
-            value,
-            keys: withValue(keys, variation, value, keysInEffect(subject.roles, variation.key, nameservice)),
-          }));
-  const jobs = rounds.flatMap((round) =>
-    failures.flatMap((failure) =>
-      Array.from({ length: runs }, (_, index) => ({
-        source,
-        profile,
-        keys: round.keys,
-        failure,
-        seed: seed + index,
-        timing: timingOf(failure, index, runs),
-        hadoop,
-        nameservice,
-      })),
-    ),
-  );
   const head: Report = {
     source,
     nameservice,
@@ -170,61 +165,79 @@ export async function predict(options: PredictOptions): Promise<Report> {
     knownBugs: knownBugsOf(subject, options),
   };
   options.onFindings?.(head);
-  const answers = new Map<Job, Answer>();
-  const runsOf = (failure: FailureName, of: KeyOverrides) => {
-    const first = (rounds.findIndex((round) => round.keys === of) * failures.length + failures.indexOf(failure)) * runs;
-    const mine = jobs.slice(first, first + runs).map((job) => answers.get(job)!);
-    const samples = mine.flatMap((answer): Sample[] => ('sample' in answer ? [answer.sample] : []));
-    const failed = mine.find((answer) => 'error' in answer);
-    return { samples, error: failed === undefined ? undefined : textOf(failed) };
-  };
+  // A failure that cannot occur in this cluster is within any budget. One that needs an operator is not.
+  const isJudged = (failure: FailureName): boolean => failures.includes(failure) || !automatic.includes(failure);
+  const budget = options.budget && new Map([...options.budget].filter(([failure]) => isJudged(failure)));
+  let report = head;
+  if (drafted !== undefined && runs > 0) {
+    const nameNodes = nameNodesOfPlan(drafted.draft).length - observersOfPlan(drafted.draft).length;
+    const common = { source, profile, keys, seed, hadoop, nameservice };
+    const jobs: Simulation['jobsOf'] = (failure) => jobsOf(common, failure, runs, nameNodes);
+    const simulation = { subject, drafted, scale, failures, jobsOf: jobs };
+    report = { ...head, ...(await simulateAll(simulation, variation, { ...options, budget })) };
+    report = (await options.measure?.(report)) ?? report;
+  }
+  return budget === undefined ? report : { ...report, budget: judge(budget, report.predicted, report.findings) };
+}
 
-  const predicted: Predicted[] = [];
-  await runOnThreads([jobs], options.threads, options.begin, (answer, job) => {
-    answers.set(job, answer);
-    options.onProgress?.(answers.size, jobs.length);
-    if (drafted === undefined || variation !== undefined) return;
-    // Runs end in any order. Failures are reported in the order in which they were requested.
-    for (const failure of failures.slice(predicted.length)) {
-      const first = predicted.length * runs;
-      if (!jobs.slice(first, first + runs).every((each) => answers.has(each))) return;
-      const { samples, error } = runsOf(failure, keys);
-      const next = predictedOf(drafted, subject, scale, failure, samples, error);
-      predicted.push(next);
-      options.onPredicted?.(next);
-    }
+async function simulateAll(
+  cluster: Omit<Simulation, 'pool'>,
+  variation: Variation | undefined,
+  options: PredictOptions,
+): Promise<Partial<Report>> {
+  const { failures } = cluster;
+  const all = failures.flatMap(cluster.jobsOf).length * (variation?.values.length ?? 1);
+  const pool = new Pool(options.begin, options.threads, (done) => {
+    options.signal?.throwIfAborted();
+    if (done <= all) options.onProgress?.(done, all);
+    else options.onSearch?.(done - all);
   });
-  const varied: Varied | undefined =
-    variation === undefined || rounds.length === 0
-      ? undefined
-      : {
-          key: variation.key,
-          failures: failures.map((failure) => ({
-            failure,
-            title: failureOf(failure).title,
-            points: rounds.map((round) => {
-              const { samples, error } = runsOf(failure, round.keys);
-              return { value: round.value!, outcome: outcomeOf(samples), error };
-            }),
-          })),
-        };
-  return { ...head, predicted, varied };
+  const simulation = { ...cluster, pool };
+  try {
+    if (variation !== undefined) return { varied: await variedOf(simulation, variation) };
+    const rowOf = async (failure: FailureName): Promise<Predicted> =>
+      predictedOf(simulation, failure, await Promise.all(cluster.jobsOf(failure).map((job) => pool.run(job))));
+    const predicted = await Promise.all(failures.map(rowOf));
+    if (options.budget === undefined || predicted.some(({ error }) => error !== undefined)) return { predicted };
+    return { predicted, advice: await (await import('./advice.js')).advise(simulation, options.budget) };
+  } finally {
+    await pool.close();
+  }
+}
+
+async function variedOf(simulation: Simulation, variation: Variation): Promise<Varied> {
+  const { subject, drafted, failures, pool } = simulation;
+  const inEffect = keysInEffect(subject.roles, variation.key, drafted.draft.nameservice);
+  const pointOf = async (failure: FailureName, value: string): Promise<VariedPoint> => {
+    const jobs = simulation.jobsOf(failure);
+    const answers = await Promise.all(
+      jobs.map((job) => pool.run({ ...job, keys: withValue(job.keys, variation, value, inEffect) })),
+    );
+    return { value, outcome: outcomeOf(samplesOf(answers)), error: errorOf(answers) };
+  };
+  // A thread reads the files again whenever the value changes.
+  const byValue = await Promise.all(
+    variation.values.map((value) => Promise.all(failures.map((failure) => pointOf(failure, value)))),
+  );
+  return {
+    key: variation.key,
+    failures: failures.map((failure, index) => ({
+      failure,
+      title: failureOf(failure).title,
+      points: byValue.flatMap((points) => points[index] ?? []),
+    })),
+  };
 }
 
 /** Whether runs were requested, and one of them failed or the cluster could not be simulated at all. */
 export function hasFailedRuns({ runs, hosts, predicted, varied }: Report): boolean {
   const results = [...predicted, ...(varied?.failures.flatMap(({ points }) => points) ?? [])];
-  return (runs > 0 && hosts === 0) || results.some(({ error }) => error !== undefined);
+  const isUnmeasured = predicted.some(({ measureError }) => measureError !== undefined);
+  return (runs > 0 && hosts === 0) || isUnmeasured || results.some(({ error }) => error !== undefined);
 }
 
 /** Leaves out the other nameservices, so that a mistake in one of them does not prevent the runs. */
-function onlyOf({ nameserviceIds }: Subject, nameservice: string | undefined): KeyOverrides {
-  if (nameserviceIds.length < 2 || nameservice === undefined) return {};
-  return { hadoop: { 'dfs.internal.nameservices': nameservice } };
-}
-
-function textOf(answer: Answer): string {
-  if (!('error' in answer)) return '';
-  const { text, remedy } = answer.error;
-  return remedy === undefined ? text : `${text}; ${remedy}`;
+function onlyOf({ nameserviceIds }: Subject, nameservice: string | undefined): KeyOverrides['hadoop'] {
+  if (nameserviceIds.length < 2 || nameservice === undefined) return undefined;
+  return { 'dfs.internal.nameservices': nameservice };
 }

@@ -6,7 +6,12 @@ import { PHASES, type Phase } from '../account/failover.js';
 import type { FailureName } from './failure-name.js';
 import { failureOf } from './failure.js';
 import type { Finding, Where } from './finding.js';
-import { additionsOf, APPLICATION_KEYS, unseenKeys, type Addition } from './apache.js';
+import type { Advice } from './advice.js';
+import type { Verdict } from './budget.js';
+import type { Answer } from './runs.js';
+import type { Simulation } from './simulation.js';
+import { worstCaseOf, type Wait, type WorstCase } from './wait.js';
+import { additionsOf, APPLICATION_KEYS, CHECK_INTERVAL, unseenKeys, type Addition } from './apache.js';
 import { keysInEffect } from './roles.js';
 import { outcomeOf, type Outcome, type Sample } from './sample.js';
 import type { Scale } from './scale.js';
@@ -24,12 +29,11 @@ export interface PhaseGoverned {
   readonly keys: readonly Governing[];
 }
 
-export interface Predicted {
-  readonly failure: FailureName;
+export interface Predicted extends WorstCase {
   readonly title: string;
   /** What the time means, where it is not the time to the next write. */
   readonly meaning: string | undefined;
-  /** No timer ends this outage. `outcome` then has the time until the active NameNode aborts. */
+  /** No timer ends this outage. If the active NameNode aborts, `outcome.total` has the time until then. */
   readonly lastsUntilRepair: boolean;
   readonly outcome: Outcome;
   readonly governed: readonly PhaseGoverned[];
@@ -39,6 +43,10 @@ export interface Predicted {
   readonly additions: readonly Addition[];
   /** Why there is no time: the first error of a run. */
   readonly error: string | undefined;
+  /** The time without writes in a live lab, if that was requested. */
+  readonly measured?: Wait | undefined;
+  /** Why `measured` is unknown. */
+  readonly measureError?: string | undefined;
 }
 
 export interface VariedPoint {
@@ -74,24 +82,39 @@ export interface Report {
   readonly findings: readonly Finding[];
   /** One entry for each release that was specified. These are not findings. */
   readonly knownBugs: readonly ReleaseBugs[];
+  /** Present if a budget was specified. */
+  readonly budget?: Verdict | undefined;
+  /** Present if a simulated outage is longer than its budget. */
+  readonly advice?: Advice | undefined;
+  /** What ran the roles of the measurements, such as `Hadoop 3.5.0`. */
+  readonly measuredOn?: string | undefined;
+}
+
+export const samplesOf = (answers: readonly Answer[]): readonly Sample[] =>
+  answers.flatMap((answer) => ('sample' in answer ? answer.sample : []));
+
+/** The first error, with its remedy. */
+export function errorOf(answers: readonly Answer[]): string | undefined {
+  const [error] = answers.flatMap((answer) => ('error' in answer ? answer.error : []));
+  return error && [error.text, error.remedy ?? []].flat().join('; ');
 }
 
 export function predictedOf(
-  drafted: Drafted,
-  subject: Subject,
-  scale: Scale,
+  { drafted, subject, scale }: Simulation,
   failure: FailureName,
-  samples: readonly Sample[],
-  error?: string,
+  answers: readonly Answer[],
 ): Predicted {
-  const { title, meaning, measured } = failureOf(failure);
+  const { title, meaning } = failureOf(failure);
   const { conf } = drafted.cluster;
+  const samples = samplesOf(answers);
+  const additions = additionsOf(failure, conf.getTimeMs(CHECK_INTERVAL), scale);
+  const worst = worstCaseOf(failure, answers, additions);
   const isPingTimeout = !conf.getBoolean('ipc.client.ping');
   return {
-    failure,
+    ...worst,
     title,
     meaning,
-    lastsUntilRepair: measured === 'end',
+    lastsUntilRepair: worst.withoutWrites.kind === 'repair',
     outcome: outcomeOf(samples),
     governed: PHASES.flatMap((phase) => {
       const seen = new Set(samples.flatMap(({ keys }) => keys?.[phase] ?? []));
@@ -105,12 +128,12 @@ export function predictedOf(
     applicationKeys: [...APPLICATION_KEYS, ...(isPingTimeout ? ['ipc.client.ping', 'ipc.ping.interval'] : [])].map(
       (key) => governingOf(drafted, subject, key, false),
     ),
-    additions: additionsOf(failure, conf, scale),
-    error,
+    additions,
+    error: errorOf(answers),
   };
 }
 
-function governingOf(
+export function governingOf(
   { cluster: { conf }, ensemble, draft }: Drafted,
   { zoo }: Subject,
   key: string,

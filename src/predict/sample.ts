@@ -3,21 +3,26 @@ import { percentile } from '../base/percentile.js';
 import type { KeyOverrides } from '../cluster/plan/draft.js';
 import type { Profile } from '../config/profile.js';
 import { PHASES, type Phase } from '../account/failover.js';
-import type { FailureName } from './failure-name.js';
+import type { Failure } from './failure.js';
 import type { Timing } from './timing.js';
+
+/** So long an application is waited for once HDFS serves again. */
+export const CLIENT_LIMIT_MS = 120_000;
 
 export interface Job {
   /** Topology, or directory. */
   readonly source: string;
   readonly profile: Profile | undefined;
   readonly keys: KeyOverrides;
-  readonly failure: FailureName;
+  readonly failure: Failure['name'];
   readonly seed: number;
   readonly timing: Timing;
   /** The release whose defaults apply. */
   readonly hadoop: string;
   /** The one that fails. No other is simulated. */
   readonly nameservice?: string | undefined;
+  /** Saves the time that it takes to wait for an application. */
+  readonly omitsClient?: boolean | undefined;
 }
 
 export interface Sample {
@@ -25,6 +30,12 @@ export interface Sample {
   readonly totalMs: number | undefined;
   /** So long it was waited. */
   readonly limitMs: number;
+  /** The time in which no NameNode acknowledged a write. Absent if that did not end. */
+  readonly outageMs?: number | undefined;
+  /** Set for an outage that did not end, although no timer and no command was still running. */
+  readonly needsRepair?: boolean | undefined;
+  /** Of a pause: when a failover became certain, counted from its start. Absent if it caused none. */
+  readonly failsOverAfterMs?: number | undefined;
   /** Undefined where it left no trace: it is counted into the next one. */
   readonly phases: Readonly<Partial<Record<Phase, number>>>;
   /** The keys that governed each phase, also of a failover that did not finish. */
@@ -70,6 +81,8 @@ export interface Outcome {
   readonly limitMs: number;
   /** Undefined: none ended. */
   readonly total: Spread | undefined;
+  /** The time without writes, in the runs in which it ended. */
+  readonly outage: Spread | undefined;
   readonly phases: readonly { readonly phase: Phase; readonly spread: Spread }[];
   /** Of `waited` runs in which an application had to wait, it wrote again in those that `spread` counts. */
   readonly application: { readonly waited: number; readonly spread: Spread | undefined };
@@ -83,6 +96,7 @@ export function outcomeOf(samples: readonly Sample[]): Outcome {
     ended: total.length,
     limitMs: Math.max(0, ...samples.map(({ limitMs }) => limitMs)),
     total: spreadOf(total),
+    outage: spreadOf(samples.flatMap(({ outageMs }) => outageMs ?? [])),
     phases: PHASES.flatMap((phase) => {
       const spread = spreadOf(samples.flatMap(({ phases }) => phases[phase] ?? []));
       return spread === undefined ? [] : [{ phase, spread }];

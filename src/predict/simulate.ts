@@ -3,44 +3,64 @@ import { seenBy } from '../base/cluster-map.js';
 import { LabError, messageOf } from '../base/errors.js';
 import { runInSim } from '../arena/sim.js';
 import { draftPlan, type Drafted } from '../cluster/plan/draft.js';
+import { sleep } from '../host/host.js';
+import { Application } from './application.js';
 import { failureOf } from './failure.js';
+import { limitOf } from './limit.js';
 import { measure } from './measure.js';
+import { longestPause } from './pause.js';
 import { releaseOf } from './release.js';
 import type { Answer } from './runs.js';
 import type { Job, Sample } from './sample.js';
 import { openStage } from './stage.js';
+import { untilHealthPhase, untilSessionPhase } from './timer-phase.js';
 
-/** Of virtual time: more than any failure is waited for. */
-const RUN_LIMIT_MS = 900_000;
+/** The virtual time that a run may take beyond the wait for its failure. */
+const SPARE_MS = 600_000;
+const MAX_IDLE = 'ipc.client.connection.maxidletime';
 
 /** The files of the last job. Most jobs of a thread have the same. */
 let last: { readonly key: string; readonly drafted: Promise<Drafted> } | undefined;
 
 function draftOf({ source, profile, keys, hadoop }: Job): Promise<Drafted> {
   const key = JSON.stringify([source, profile, keys, hadoop]);
-  if (last?.key !== key)
-    last = { key, drafted: draftPlan(source, { profile, keys, defaults: releaseOf(hadoop).defaults }) };
+  const { defaults } = releaseOf(hadoop);
+  if (last?.key !== key) last = { key, drafted: draftPlan(source, { profile, keys, defaults, omitsWarnings: true }) };
   return last.drafted;
+}
+
+async function sampleOf(drafted: Drafted, job: Job, pauseMs?: number): Promise<Sample> {
+  const { quantile, backOff } = job.timing;
+  const failure = failureOf(job.failure);
+  const stage = await openStage(drafted, job.seed, job.timing);
+  const { arena } = stage;
+  const limitMs = await limitOf(drafted);
+  const hasClient = job.omitsClient !== true && failure.measured !== 'end' && pauseMs !== Infinity;
+  const untilFault = async (): Promise<void> => {
+    // A cut is survived least if the next edit needs new connections to the JournalNodes.
+    if (failure.name === 'network-pause') await sleep(arena.clock, 2 * arena.conf.getInt(MAX_IDLE));
+    if (failure.timer === 'session') await untilSessionPhase(stage, quantile, failure.losesHost === true);
+    if (failure.timer === 'health') await untilHealthPhase(stage, quantile);
+  };
+  const work = async (): Promise<Sample> => {
+    try {
+      const application = hasClient ? new Application(arena, backOff) : undefined;
+      return await measure(stage, failure, { limitMs, pauseMs, application, untilFault });
+    } finally {
+      // Here, since time goes on only while this work runs.
+      await arena.close();
+    }
+  };
+  return runInSim(arena, work, { limitMs: 2 * limitMs + SPARE_MS });
 }
 
 /** Resolves with the error where something is wrong: one run that failed must not hide the others. */
 export async function simulate(job: Job): Promise<Answer> {
-  const { seed, timing } = job;
-  const failure = failureOf(job.failure);
   try {
     const whole = await draftOf(job);
     const drafted = { ...whole, draft: seenBy(whole.draft, job.nameservice) };
-    const stage = await openStage(drafted, seed, timing, failure.measured !== 'ensemble');
-    const { arena } = stage;
-    const work = async (): Promise<Sample> => {
-      try {
-        return await measure(stage, failure, timing);
-      } finally {
-        // Here, since time goes on only while this work runs.
-        await arena.close();
-      }
-    };
-    return { sample: await runInSim(arena, work, { limitMs: RUN_LIMIT_MS }) };
+    const run = (pauseMs?: number): Promise<Sample> => sampleOf(drafted, job, pauseMs);
+    return { sample: await (failureOf(job.failure).measured === 'pause' ? longestPause(run) : run()) };
   } catch (error) {
     const text = error instanceof LabError ? error.message : error instanceof Error ? error.stack! : messageOf(error);
     return {

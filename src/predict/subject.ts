@@ -5,6 +5,7 @@
  */
 import { dirname } from 'node:path';
 import { LabError } from '../base/errors.js';
+import type { KeyOverrides } from '../cluster/plan/draft.js';
 import { readCluster } from '../cluster/plan/hadoop-conf.js';
 import { formAmong } from '../config/host-forms.js';
 import { selectFiles } from '../cluster/plan/select-files.js';
@@ -117,6 +118,7 @@ export async function readSubject(
   path: string,
   hadoop?: string,
   environment: NodeJS.ProcessEnv = {},
+  { hadoop: properties = {}, zoo: overlay = {} }: KeyOverrides = {},
 ): Promise<Subject> {
   const selected = selectFiles(path, undefined, { env: environment, command: 'predict' });
   const { given: topology, dir, zoo: zooFiles, choice } = selected;
@@ -129,8 +131,9 @@ export async function readSubject(
     scripts,
     env: environment,
     defaults: release.defaults,
+    commandLine: { properties: Object.entries(properties) },
   });
-  const around = { hadKerberos: false, overlay: {}, scripts, env: environment };
+  const around = { hadKerberos: false, overlay, scripts, env: environment };
   const subject = await subjectOf({
     dir,
     release,
@@ -139,7 +142,8 @@ export async function readSubject(
     scripts,
     environment,
     zooFiles,
-    zooAsWritten: (file) => readZooFile(file, {}, zooSource(file)),
+    overlay,
+    zooAsWritten: (file) => readZooFile(file, overlay, zooSource(file)),
     // The draft of the lab reports why a file is refused.
     zooInLab: (file, quorum) =>
       readForLab({ shared: file, byHost: {} }, { ...around, quorum }).then(
@@ -165,6 +169,8 @@ interface SubjectFiles extends Pick<Subject, 'dir' | 'release'> {
   readonly scripts?: ScriptPolicy;
   readonly environment: NodeJS.ProcessEnv;
   readonly zooFiles: EnsembleFiles;
+  /** The lines that `zooAsWritten` adds to each zoo.cfg. */
+  readonly overlay?: KeyOverrides['zoo'];
   zooAsWritten(file: string): ZooFile;
   zooInLab(file: string, quorum: readonly HostPort[]): Promise<ZooFile | undefined>;
 }
@@ -203,7 +209,7 @@ export async function subjectOf(given: SubjectFiles): Promise<Subject> {
     const envInLab = inLab === undefined ? {} : await environmentOfCopy(inLab, scripts);
     const found = attempt(() => {
       const asWritten = given.zooAsWritten(file);
-      const read = name === undefined ? withOwnName(asWritten, quorum) : asWritten;
+      const read = name === undefined ? withOwnName(asWritten, quorum, given.overlay) : asWritten;
       const { host, sid } = name === undefined ? {} : ownerOf(name, read);
       const configOf = (zooFile: ZooFile, from: NodeJS.ProcessEnv): QuorumPeerConfig | undefined =>
         attemptInto([], () => zooConfigOf(zooFile, sid ?? zooFile.servers[0]?.sid ?? 1, systemProperties(from)).config);

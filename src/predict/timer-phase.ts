@@ -3,7 +3,7 @@ import { sleep } from '../host/host.js';
 import type { RunningQuorumPeer } from '../zookeeper/quorum-peer.js';
 import type { ClientConnection } from '../zookeeper/server/connection.js';
 import { found } from './found.js';
-import type { Stage } from './stage.js';
+import type { SimStage } from './stage.js';
 
 /** Keeps a fault clear of a ping or check, whose times drift by a few milliseconds. */
 const MARGIN_MS = 30;
@@ -13,7 +13,7 @@ const MOST_STEPS = 6;
 const GRID = 20;
 
 /** Resolves when the ZKFC's next health check is `quantile` of its interval away. */
-export async function untilHealthPhase({ arena, zkfc, healthyAtMs }: Stage, quantile: number): Promise<void> {
+export async function untilHealthPhase({ arena, zkfc, healthyAtMs }: SimStage, quantile: number): Promise<void> {
   const role = arena.lab.roles.get(zkfc?.id ?? '');
   if (role?.kind !== 'zkfc') return;
   const intervalMs = role.config.health.checkIntervalMs;
@@ -27,7 +27,7 @@ export async function untilHealthPhase({ arena, zkfc, healthyAtMs }: Stage, quan
  * Resolves when the session of the active's ZKFC, if it fell silent now, would expire after the given quantile of all
  * such waits. A wait is the timeout, less the time since the last ping, plus the rounding to the next tick.
  */
-export async function untilSessionPhase(stage: Stage, quantile: number, losesHost: boolean): Promise<void> {
+export async function untilSessionPhase(stage: SimStage, quantile: number, losesHost: boolean): Promise<void> {
   const { arena, zkfc } = stage;
   const { clock } = arena;
   const session = sessionOf(stage);
@@ -80,7 +80,7 @@ interface Session {
 }
 
 /** The connection that carries the session of the active's ZKFC, as its server sees it. */
-function sessionOf({ arena: { lab }, zkfc, leader }: Stage): Session | undefined {
+function sessionOf({ arena: { lab }, zkfc, leader }: SimStage): Session | undefined {
   const id = lab.sessions.get(zkfc?.id ?? '');
   for (const { role } of lab.roles.values()) {
     if (role.kind !== 'zookeeper') continue;

@@ -3,7 +3,7 @@
  * health checks. The runs of a failure divide that range evenly instead of drawing from it, so three runs give the
  * shortest, the median and the longest wait.
  */
-import type { FailureName } from './failure-name.js';
+import type { Failure } from './failure.js';
 
 export interface Timing {
   /** The quantile of the wait for the governing timer: 0 is the shortest wait and 1 the longest. */
@@ -23,7 +23,7 @@ const MANY_RUNS = 10;
 /** The share of host failures that also take the ZooKeeper leader. */
 const LEADER_SHARE = 1 / 4;
 
-export function timingOf(failure: FailureName, index: number, runs: number): Timing {
+export function timingOf(failure: Failure['name'], index: number, runs: number): Timing {
   const quantile = runs === 1 ? 0.5 : index / (runs - 1);
   const usual = {
     quantile,
@@ -32,7 +32,7 @@ export function timingOf(failure: FailureName, index: number, runs: number): Tim
     backOff: runs < MANY_RUNS ? 0.25 + quantile / 2 : undefined,
   };
   if (failure === 'host-killed' || failure === 'host-stopped')
-    return { ...usual, hitsLeader: ((index + 1) * LEADER_SHARE) % 1 === 0 };
+    return { ...usual, hitsLeader: quantile === 1 || ((index + 1) * LEADER_SHARE) % 1 === 0 };
   if (failure !== 'host-dark') return usual;
   // Followers wait syncLimit ticks for a leader that has lost power, so these runs are the slowest.
   const others = 1 - LEADER_SHARE;

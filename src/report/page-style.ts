@@ -130,7 +130,21 @@ pre { background: var(--sheet); border: 1px solid var(--line); border-radius: 8p
 tr[hidden] { display: none; }
 footer { margin-top: 52px; color: var(--soft); font-size: 12.5px; border-top: 1px solid var(--line);
   padding-top: 14px; }
+.document { max-width: 820px; overflow-wrap: break-word; }
+.document table, .document pre, .document figure { margin-bottom: 16px; }
+.document th { white-space: normal; } .document td { overflow-wrap: normal; }
+.document p { white-space: pre-line; } .document > ul { padding-left: 22px; }
+.verdict { font-size: 20px; font-weight: 650; } .verdict.passed, .verdict.failed { padding: 10px 16px; border-radius: 8px; }
+.bars div { display: grid; grid-template-columns: 1fr auto; gap: 0 12px; margin-bottom: 8px; font-size: 14px; }
+.bars span { min-width: 0; overflow-wrap: break-word; } .bars b { white-space: nowrap; font-variant-numeric: tabular-nums; }
+.bars svg { grid-column: 1 / 3; height: 20px; min-width: 0; }
+.bars ul { margin: 14px 0 0; padding: 0; list-style: none; color: var(--soft); font-size: 13px; columns: 300px; }
+.bars li svg { display: inline-block; width: 18px; height: 16px; margin-right: 8px; vertical-align: -3px; }
+.budget { stroke: var(--ink); stroke-width: 2; }
+.p-detect { fill: #e69f00; } .p-expire { fill: #56b4e9; } .p-elect { fill: #cc79a7; } .p-fence { fill: #0072b2; }
+.p-recover { fill: #8a55c8; } .p-catchUp { fill: #d8cb2a; } .p-serve { fill: #009e73; } .p-other { fill: #99a3ae; }
+.p-endless { fill: var(--gap); opacity: 0.55; }
 @media (max-width: 700px) { main { padding: 22px 14px 48px; } figure { overflow-x: auto; } svg { min-width: 680px; } }
 @media print { main { max-width: none; padding: 0; } .filter, .scripted .filter { display: none; }
-  figure { break-inside: avoid; } }
+  figure, pre, tr { break-inside: avoid; } h2, h3 { break-after: avoid; } }
 `;

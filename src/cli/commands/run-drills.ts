@@ -1,13 +1,13 @@
 /** `halab run --drill NAME... -- COMMAND`: tests a client against drills and reports the results. */
 import { writeFile } from 'node:fs/promises';
 import { testClient } from '../../api/client-test.js';
-import { LabError, messageOf } from '../../base/errors.js';
 import type { Profile } from '../../config/profile.js';
 import { clientTestText, clientTestXml, outcomeText } from '../../report/client-test-text.js';
 import type { ScriptOptions } from '../../tools/shared/script-consent.js';
 import { Exit, notice, print, printJson } from '../../tools/shared/terminal.js';
 import { interruptible } from '../interrupt.js';
 import { shapeOf, type ShapeOptions } from '../shape-options.js';
+import { reserveOutput } from '../text-output.js';
 import { secondsOf } from './up.js';
 
 export interface RunDrillsOptions extends ScriptOptions, ShapeOptions {
@@ -27,8 +27,7 @@ export interface RunDrillsOptions extends ScriptOptions, ShapeOptions {
 export async function runDrills(command: readonly string[], options: RunDrillsOptions): Promise<number> {
   const { drill: drills, topology, profile, scripts, dir, timeout, json, junit } = options;
   const timeoutMs = timeout === undefined ? undefined : secondsOf(timeout);
-  // An unwritable file is reported before the drills run, and an earlier report cannot pass for this one.
-  if (junit !== undefined) await writeReport(junit, '');
+  await reserveOutput('--junit', junit);
   const result = await interruptible((signal) =>
     testClient(command, {
       drills,
@@ -49,15 +48,6 @@ export async function runDrills(command: readonly string[], options: RunDrillsOp
   );
   if (json === true) printJson(result);
   else print(`\n${clientTestText(result)}`);
-  if (junit !== undefined) await writeReport(junit, clientTestXml(result));
+  if (junit !== undefined) await writeFile(junit, clientTestXml(result));
   return result.passed ? Exit.OK : Exit.FAILED;
-}
-
-async function writeReport(file: string, text: string): Promise<void> {
-  await writeFile(file, text).catch((cause: unknown) => {
-    throw new LabError('USAGE', `--junit ${file}: ${messageOf(cause)}`, {
-      remedy: 'Give a file in a directory that exists and is writable.',
-      cause,
-    });
-  });
 }

@@ -4,7 +4,7 @@ import { SCENARIO_NAMES } from '../../campaign/scenario.js';
 import { FAILURE_NAMES, type FailureName } from '../../predict/failure-name.js';
 import { DEFAULT_RUNS } from '../../predict/timing.js';
 import type { HalabCommand } from '../../commands/command.js';
-import { count } from '../../commands/values.js';
+import { count, property } from '../../commands/values.js';
 
 function failures(name: string, before: readonly FailureName[] = []): readonly FailureName[] {
   const found = FAILURE_NAMES.find((known) => known === name);
@@ -16,12 +16,22 @@ export function addSimulationCommands(halab: HalabCommand): void {
   halab
     .command('predict')
     .group('simulation')
-    .summary('Predict failover times from your configuration files')
+    .summary('Predict the outages of your configuration, and shorten them')
     .description(
-      'Read configuration files and predict how long each kind of failure lasts, which key governs it, and what to ' +
-        'fix. No lab is started.',
+      'Read configuration files and predict how long each kind of failure stops writes, and what to fix. With a ' +
+        'budget, it finds the timers that meet it, and what they cost. Only --measure starts labs.',
     )
     .argument('<topology>', 'Topology file, or a Hadoop configuration directory with or without a zoo.cfg')
+    .option(
+      '--max-outage <[failure=]time>',
+      'Exit with 1 if an outage is longer, such as 30s or host-dark=1m, or a finding is an error; can be repeated',
+      (entry: string, before: readonly string[] = []) => [...before, entry],
+    )
+    .option('--set <key=value>', 'Override a Hadoop property or a key of zoo.cfg; can be repeated', property)
+    .option('--html <file>', 'Write a report as a self-contained page')
+    .option('--markdown <file>', 'Write it as Markdown; - is standard output')
+    .option('--junit <file>', 'Write the verdict of --max-outage as JUnit XML')
+    .option('--measure', "Also run each failure in a private lab, on Apache's daemons with --hadoop and --zookeeper")
     .option('--findings', 'Print only the configuration findings, without simulating')
     .option('--verbose', 'Also print the phases of each failure, and the details of each finding')
     .option('--failure <name...>', `Simulate only these failures: ${FAILURE_NAMES.join(', ')}`, failures)
@@ -44,7 +54,7 @@ export function addSimulationCommands(halab: HalabCommand): void {
     .example('halab predict /etc/hadoop/conf', 'Predict every kind of failure')
     .example('halab predict conf --hadoop 3.4 --namespace-size 80M --edit-rate 5k', 'A large, busy cluster')
     .example('halab predict conf --findings --hadoop 3.3.6 --zookeeper 3.9.3', 'Also list the known bugs')
-    .example('halab predict /etc/hadoop/conf --findings --strict', 'Check a configuration in CI')
+    .example('halab predict /etc/hadoop/conf --max-outage 30s --html report.html', 'Find the timers for a budget')
     .runs(async () => (await import('../commands/predict.js')).predictCommand);
 
   // Its options and its help are in ../sim/options.ts.

@@ -102,6 +102,10 @@ function effective(fencing: Fencing): readonly FencingMethod[] {
     .filter((it) => doesNothing(it) || resultOf(it) === undefined);
 }
 
+/** Whether each `sshfence` is followed by another kind of method that can stop the old active. */
+export const hasFenceAfterSsh = (subject: Subject): boolean =>
+  fencings(subject).every((fencing) => effective(fencing).findLast((it) => !doesNothing(it))?.kind !== 'sshfence');
+
 /** Looks at the effective methods of each NameNode that has any. */
 function each(look: (methods: readonly FencingMethod[], fencing: Fencing, subject: Subject) => Said | undefined) {
   return (subject: Subject) =>

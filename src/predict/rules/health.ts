@@ -14,6 +14,8 @@ const NEW_ACTIVE = 'ha.failover-controller.new-active.rpc-timeout.ms';
 const CHECK = 'ha.health-monitor.check-interval.ms';
 /** How long its ZKFC waits for a thread dump of a NameNode in bad health before it leaves the election. */
 const THREAD_DUMP = 'dfs.ha.zkfc.nn.http.timeout.ms';
+/** A full garbage collection of a large heap can take this long. */
+export const SHORTEST_HEALTH_TIMEOUT_MS = 10_000;
 /** After this many, any sleep has reached its cap. */
 const DOUBLINGS = 32;
 
@@ -84,7 +86,7 @@ export const HEALTH_RULES: readonly Rule[] = [
     look: (subject) => {
       const { conf } = subject;
       const ms = controllers(subject)[0]?.config.health.rpcTimeoutMs;
-      if (ms === undefined || ms <= 0 || ms >= 10_000) return [];
+      if (ms === undefined || ms <= 0 || ms >= SHORTEST_HEALTH_TIMEOUT_MS) return [];
       return [
         {
           title: `a NameNode that does not respond for ${durationText(ms)} is considered dead`,

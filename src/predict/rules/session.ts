@@ -6,7 +6,8 @@ import type { Rule, Where } from '../finding.js';
 
 const SESSION = 'ha.zookeeper.session-timeout.ms';
 /** ZooKeeper's own stalls (an election, a slow sync, a host under load) are mostly shorter. */
-const SHORT_MS = 5000;
+export const SHORTEST_SESSION_MS = 5000;
+export const SHORTEST_SESSION_TICKS = 3;
 const LONG_MS = 30_000;
 
 /** A session that a ZKFC asks for with `key`, and what a zoo.cfg makes of it. */
@@ -70,7 +71,9 @@ export const SESSION_RULES: readonly Rule[] = [
     condition: 'timeout-too-short/session',
     look: (subject) => {
       return sessions(subject)
-        .filter(({ ms, from }) => ms < SHORT_MS || ms < 3 * (from?.limits.tickTimeMs ?? 0))
+        .filter(
+          ({ ms, from }) => ms < SHORTEST_SESSION_MS || ms < SHORTEST_SESSION_TICKS * (from?.limits.tickTimeMs ?? 0),
+        )
         .map(({ key, ms, from }) => ({
           title: `a session of ${durationText(ms)} can expire during a harmless pause`,
           detail:
