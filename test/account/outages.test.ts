@@ -369,6 +369,7 @@ describe('the list', () => {
   });
 
   test('keeps names as text in HTML', () => {
+    expect(outagesHtml('<i>', list)).toMatch(/time zone .*class="bars".*class="p-expire" x=.*In order of time/s);
     expect(outagesHtml('<i>', list)).toMatch(/Outages of &lt;i&gt;[\s\S]*zk3 paused held up[\s\S]*&lt;b&gt; isolated/);
   });
 });

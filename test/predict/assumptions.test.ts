@@ -1,7 +1,7 @@
 /** The release, the namespace size and the edit rate that a prediction assumes. */
 import { describe, expect, test } from 'vitest';
 import { quantity } from '../../src/api/predict.js';
-import { reviewText, rowText } from '../../src/cli/predict-text.js';
+import { reviewText } from '../../src/cli/predict-text.js';
 import { predict } from '../../src/predict/predict.js';
 import { simulate } from '../../src/predict/simulate.js';
 import { directoryWith } from './files.js';
@@ -122,7 +122,10 @@ describe('the load', () => {
     expect(added(large.predicted[0])).toMatchObject([{ extrapolated: true }]);
     expect(added(large.predicted[0])[0].leastMs).toBeGreaterThan(500 * added(small.predicted[0])[0].leastMs);
     expect(added(large.predicted[1])).toEqual([]);
-    expect([small, large].map((it) => rowText(it.predicted[0], false, 200).includes('*'))).toEqual([false, true]);
+    expect([small, large].map((it) => reviewText(it, 200, true).includes('which is extrapolated'))).toEqual([
+      false,
+      true,
+    ]);
     expect([small, large].map(idsOf)).toEqual([[], ['activation-exceeds-timeout']]);
   });
 

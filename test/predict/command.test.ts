@@ -54,17 +54,26 @@ describe('halab predict', () => {
 
   test('an outage that no timer ends is not shown as the time until the abort', async () => {
     const args = ['configs/book', '--failure', 'journal-majority-dark', '--runs', '1', '--jobs', '1'];
-    expect((await halab(...args)).out).toMatch(/ {2}down until a repair; the active aborts after 20 s$/m);
+    expect((await halab(...args)).out).toMatch(/^journal-majority-dark +until a repair +until a repair /m);
     expect(JSON.parse((await halab(...args, '--json')).out).predicted).toMatchObject([{ lastsUntilRepair: true }]);
   });
 
   test('the table comes before the findings, within 100 columns', async () => {
     const { out } = await halab('configs/book', '--failure', 'active-killed', '--runs', '1', '--jobs', '1');
-    expect(out).toMatch(/^configs\/book: [^]*^FAILURE .*\n.*killed +1\.0 s [^]*^Findings: /m);
+    expect(out).toMatch(/^configs\/book: [^]*^FAILURE .*\nactive-killed +4\.5 s [^]*^Findings: /m);
     expect(out.match(/^Findings: /gm)).toHaveLength(1);
     expect(out).toMatch(/^ {2}active-killed +fence 1\.0 s: ipc\.client\.connect\.retry\.interval=1000$/m);
     expect(out).not.toContain('Phases and the keys');
     expect(out.split('\n').filter((line) => line.length > 100)).toEqual([]);
+  });
+
+  test('a budget decides the exit code, and --markdown - replaces the text', async () => {
+    const args = ['configs/book', '--failure', 'active-killed', '--runs', '2', '--jobs', '1', '--max-outage'];
+    expect(await halab(...args, '5s', '--markdown', '-')).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/^# HDFS outages of hdfs-cluster\n[^]*The budget is met/),
+    });
+    expect(await halab(...args, '4s')).toMatchObject({ code: 1, out: expect.stringContaining('4 s MISSED') });
   });
 
   test('text wraps to COLUMNS, and the details of notes need --verbose', async () => {
@@ -111,6 +120,13 @@ describe('halab predict', () => {
     ['an unknown release', ['--hadoop', '2.7'], 'the defaults of Hadoop "2.7" are not known'],
     ['a size with separators', ['--namespace-size', '1,000'], '--namespace-size 1,000: expected a number'],
     ['a misspelt key', ['--vary', 'ticktime=1..2'], 'did you mean tickTime?'],
+    ['a budget without a unit', ['--max-outage', '30'], '--max-outage 30: invalid duration'],
+    ['a budget without runs', ['--max-outage', '30s', '--findings'], '--max-outage needs simulated runs'],
+    ['a budget for the median', ['--max-outage', '30s', '--runs', '1'], 'a single run is the median'],
+    ['a budget for a varied key', ['--max-outage', '30s', '--vary', 'tickTime=1,2'], 'cannot be combined with --vary'],
+    ['JUnit without a budget', ['--junit', 'x.xml'], '--junit requires --max-outage'],
+    ['two reports on the standard output', ['--markdown', '-', '--json'], 'both use the standard output'],
+    ['a report in no directory', ['--html', '/no/such/report.html'], '--html /no/such/report.html: '],
     ['a picture of nothing', ['--svg', 'x.svg'], '--svg requires --vary'],
   ])('%s is wrong usage', async (_what, args, text) => {
     const { code, err } = await halab(bad, ...args);

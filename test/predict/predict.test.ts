@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { XMLValidator } from 'fast-xml-parser';
 import { describe, expect, test } from 'vitest';
-import { reviewText, rowText, subjectText, tailText } from '../../src/cli/predict-text.js';
+import { resultText, reviewText, subjectText } from '../../src/cli/predict-text.js';
 import { plotOf } from '../../src/predict/plot.js';
 import { predict, type PredictOptions } from '../../src/predict/predict.js';
 import { runOnThreads } from '../../src/campaign/sim-thread.js';
@@ -16,6 +16,7 @@ import { directoryWith } from './files.js';
 
 const sample = (totalMs: number | undefined, more: Partial<Sample> = {}): Sample => ({
   totalMs,
+  outageMs: totalMs,
   limitMs: 300_000,
   phases: totalMs === undefined ? {} : { expire: totalMs - 1000, fence: 1000 },
   keys: { expire: ['ha.zookeeper.session-timeout.ms', 'tickTime'] },
@@ -152,9 +153,9 @@ describe('a report', () => {
     expect(expired!.error).toBe('nn1 ended; see its log');
     const text = reportText(report, 140);
     expect(text.match(/has not warmed up/g)).toHaveLength(1);
-    expect(text).toMatch(/ZKFC is killed +11\.0 s +11\.0-11\.0 s/);
-    expect(text).toMatch(/loses power +never \(300 s waited\)/);
-    expect(text).toMatch(/expires +unknown/);
+    expect(text).toMatch(/^zkfc-killed +13\.5 s /m);
+    expect(text).toMatch(/^host-dark +over 5 min +over 5 min /m);
+    expect(text).toMatch(/^session-expired +unknown +unknown /m);
     expect(text).toContain('a run failed: nn1 ended; see its log');
     expect(text).toContain('tickTime=2000 (');
     expect(text).toMatch(/^ {2}expire +[\d.]+ s {2}#{20,30}\n {4}ha\.zookeeper\.session-timeout\.ms=/m);
@@ -162,23 +163,13 @@ describe('a report', () => {
     expect(text).toContain('Findings: none');
     expect(JSON.parse(JSON.stringify(report)).predicted).toHaveLength(3);
 
-    const [first] = report.predicted;
-    const partly = {
-      ...first,
-      outcome: {
-        ...first.outcome,
-        ended: 2,
-        runs: 3,
-        application: { waited: 3, spread: { ...first.outcome.total, count: 1 } },
-      },
-    };
-    const narrow = reportText({ ...report, predicted: [partly, dark] }, 80);
-    expect(narrow.split('\n\n').slice(1, 3)).toEqual([
-      expect.stringMatching(
-        /^FAILURE +MEDIAN +P5-P95 +ON APACHE +CLIENT RESUMES\nzkfc-killed +11\.0 s\+ .* 11\.0 s\+\nhost-dark +never.*$/,
-      ),
-      '+ zkfc-killed: 1 of 3 runs did not end within 300 s\n+ zkfc-killed: 2 of 3 clients did not resume within 2 min',
-    ]);
+    // One run that does not end is the worst case.
+    const run = async ({ seed }) => ({ sample: sample(seed === 2 ? undefined : 11_000) });
+    const partly = await predict(options({ failures: ['zkfc-killed'], begin: () => ({ run, end: () => {} }) }));
+    expect(reportText(partly, 140)).toMatch(
+      /^zkfc-killed +over 5 min [^]*11\.0 s; 1 of 3 runs did not end within 300 s/m,
+    );
+    const narrow = reportText(report, 80);
     // A path is never broken, and its length depends on TMPDIR.
     const isOneWord = (line) => !/\S +\S/.test(line);
     expect(narrow.split('\n').filter((line) => line.length > 80 && !isOneWord(line))).toEqual([]);
@@ -249,10 +240,6 @@ describe('a varied key', () => {
 /** The parts in the order in which the command prints them. */
 function reportText(report: Report, columns: number): string {
   if (report.runs * report.hosts === 0) return reviewText(report, columns, false);
-  const rows = report.predicted.map((each, index) => rowText(each, index === 0, columns));
-  return [
-    subjectText(report, columns),
-    ...rows,
-    tailText(report, { width: columns, color: false, unicode: false }, false),
-  ].join('\n');
+  const style = { width: columns, color: false, unicode: false };
+  return [subjectText(report, columns), resultText(report, style, false)].join('\n');
 }
