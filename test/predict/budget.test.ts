@@ -204,8 +204,11 @@ describe('advice', () => {
 });
 
 describe('reports', () => {
-  const hostile = { hadoop: { [METHODS]: 'sshfence\nshell(/bin/true)', 'dfs.&lt;img src=x>': '1' } };
-  const named = async (entries) => ({ ...(await predicted(entries, hostile)), source: '<script>[a](b)</script>' });
+  async function named(entries) {
+    const report = await predicted(entries, { hadoop: { [METHODS]: 'shell(/bin/true)' } });
+    const findings = report.findings.map((finding) => ({ ...finding, title: '<img src=x>' }));
+    return { ...report, findings, source: '<script>[a](b)</script>' };
+  }
 
   test('the page has the verdict, a bar for each failure, the advice and the findings', async () => {
     const html = predictionHtml(await named(['30s']));
