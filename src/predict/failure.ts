@@ -87,7 +87,7 @@ export const FAILURES: readonly Failure[] = [
   },
   {
     name: 'graceful-failover',
-    title: 'hdfs haadmin -failover',
+    title: 'an operator runs hdfs haadmin -failover',
     measured: 'silence',
     meaning: 'the longest time without an acknowledged write',
     needsZkfc: true,

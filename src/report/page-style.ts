@@ -130,7 +130,7 @@ pre { background: var(--sheet); border: 1px solid var(--line); border-radius: 8p
 tr[hidden] { display: none; }
 footer { margin-top: 52px; color: var(--soft); font-size: 12.5px; border-top: 1px solid var(--line);
   padding-top: 14px; }
-.document { max-width: 820px; overflow-wrap: break-word; }
+.document { max-width: 820px; margin: 0 auto; overflow-wrap: break-word; }
 .document table, .document pre, .document figure { margin-bottom: 16px; }
 .document th { white-space: normal; } .document td { overflow-wrap: normal; }
 .document p { white-space: pre-line; } .document > ul { padding-left: 22px; }

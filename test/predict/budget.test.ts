@@ -120,7 +120,7 @@ describe('a budget', () => {
   ])('is missed with %s', async ([, change]) => {
     const report = await predicted(['2m'], change);
     expect(missed(report)).toContain('active-killed');
-    expect(budgetText(report, 200)).toContain('active-killed could not be simulated');
+    expect(budgetText(report, 200)).toMatch(/The worst is active-killed .*: it could not be simulated/);
   });
 
   test('is missed if a run fails, or a measured outage is longer', async () => {
@@ -134,7 +134,7 @@ describe('a budget', () => {
     });
     const report = await predicted(['8s'], {}, { failures: ['active-killed'], measure });
     expect(text(report)).toMatch(/^active-killed +4\.5 s +9\.0 s +5\.0 s +8 s MISSED/m);
-    expect(budgetText(report, 200)).toContain('active-killed stopped writes for 9.0 s when measured');
+    expect(budgetText(report, 200)).toContain('it stopped writes for 9.0 s when measured');
   });
 
   test.for([
@@ -174,7 +174,7 @@ describe('advice', () => {
       ...['<property>', `  <name>${DUMP}</name>`, '  <value>1000</value>', '</property>'],
     ]);
     expect(text(report)).toMatch(/^ {2}active-frozen +67\.5 s +29\.5 s +30\.0 s$/m);
-    expect(text(report)).toMatch(/NameNode +45\.0 s +26\.0 s\n {2}its ZKFC +6\.0 s +6\.0 s\n {2}its network +5\.0 s/);
+    expect(text(report)).toMatch(/NameNode +45\.0 s +26\.0 s\n.* ZKFC +6\.0 s +6\.0 s\n.* network +5\.0 s/);
   });
 
   test.for([
@@ -215,6 +215,7 @@ describe('reports', () => {
     expect(html).toMatch(
       /verdict failed">The budget is missed[^]*class="bars"[^]*What to change[^]*What that costs[^]*Warning: /,
     );
+    expect(html).toContain('NameNode could then cause a needless failover after 26.0 s, instead of 45.0 s.</p>');
     expect(html.match(/<div><span>/g)).toHaveLength(FAILURE_NAMES.length);
     // 65 s of a scale that ends 5 % after 67.5 s.
     expect(html).toContain('<rect class="p-detect" x="0.00%" width="91.71%"');

@@ -27,7 +27,7 @@ const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
 const table = (cells: readonly (readonly string[])[]): Block => ({ kind: 'table', cells });
 const list = (items: readonly string[]): readonly Block[] => (items.length === 0 ? [] : [{ kind: 'list', items }]);
 
-const capitalized = (text: string): string => text.replace(/^(?!hdfs)./, (first) => first.toUpperCase());
+const capitalized = (text: string): string => text.replace(/^./, (first) => first.toUpperCase());
 
 const INTRODUCTION =
   'HDFS stores files on many machines. One server, the active NameNode, must accept every change. If it fails, a ' +
@@ -42,6 +42,27 @@ const TERMS = [
   'JournalNodes: the servers that record each change. A majority of them must answer.',
   'GC pause: a time in which a Java program stands still to free memory.',
 ];
+
+/** What a reader who stops after the verdict still needs to know. */
+function summaryOf(report: Report): readonly string[] {
+  const { advice, budget } = report;
+  const unjudged = report.predicted.filter((row) => row.lastsUntilRepair && !words.judgedOf(report, row.failure));
+  const shorter = advice?.isPossible === true ? advice.pauses.filter(({ before, after }) => before.ms !== after.ms) : [];
+  const prices = shorter.map(
+    ({ pause, before, after }) =>
+      ` A pause of ${words.PAUSED[pause]} could then cause a needless failover after ${words.waitText(after)}, ` +
+      `instead of ${words.waitText(before)}.`,
+  );
+  return [
+    ...(advice?.isPossible === true
+      ? [`Changing ${plural(advice.changes.length, 'setting')} brings the outages within it.${prices.join('')}`]
+      : []),
+    ...(advice?.isPossible === false ? [words.OBSTACLE_HEADLINE] : []),
+    ...unjudged.map(
+      ({ title }) => `If ${title}, writes stop until someone repairs it.${budget ? ' That is not judged.' : ''}`,
+    ),
+  ];
+}
 
 function outageBlocks(report: Report): readonly Block[] {
   if (report.predicted.length === 0) return [];
@@ -124,7 +145,7 @@ export function documentOf(report: Report): Document {
     isMet: budget?.isMet,
     headline,
     blocks: [
-      ...sentences.map(paragraph),
+      ...[...sentences, ...summaryOf(report)].map(paragraph),
       ...outageBlocks(report),
       ...adviceBlocks(report),
       ...findingsBlocks(report),

@@ -1,5 +1,4 @@
 /** A prediction as JUnit XML: a test case for each failure, and one for the findings. */
-import { durationText } from '../../base/duration.js';
 import { suitesXml, type Case } from '../../report/junit.js';
 import type { Report } from '../prediction.js';
 import * as words from './words.js';
@@ -13,7 +12,7 @@ function adviceText({ advice }: Report): string {
 export function predictionJunit(report: Report, startedAtMs: number, durationMs: number): string {
   const { source, nameservice = '', hadoop, budget, predicted, findings } = report;
   const judged = (budget?.failures ?? []).map((each): Case => {
-    const message = `${words.missText(report, each)}, and ${durationText(each.budgetMs)} is allowed`;
+    const message = `${each.failure} ${words.missText(report, each)}`;
     const fault = {
       element: 'failure',
       type: 'budget',

@@ -5,7 +5,7 @@ import { xmlText } from '../../base/xml-text.js';
 import { PHASE_WORDS, plural } from '../../report/words.js';
 import type { Advice, Change, Obstacle } from '../advice.js';
 import type { Judged } from '../budget.js';
-import type { PauseName } from '../failure.js';
+import { failureOf, type PauseName } from '../failure.js';
 import type { Where } from '../finding.js';
 import type { Predicted, Report } from '../prediction.js';
 import { addedMs, byWorst, isWithin, type Wait } from '../wait.js';
@@ -53,15 +53,16 @@ export function outageCells(report: Report): Cells {
   ];
 }
 
-/** Why a judged failure misses its budget. */
+/** Why a judged failure misses its budget, as the predicate of a sentence. */
 export function missText({ predicted }: Report, { failure, budgetMs }: Judged): string {
   const row = predicted.find((each) => each.failure === failure);
-  if (row === undefined) return `${failure} could not be simulated`;
+  if (row === undefined) return 'could not be simulated';
   const isPredicted = !isWithin(row.withoutWrites, budgetMs);
   const wait = isPredicted ? row.withoutWrites : (row.measured ?? row.withoutWrites);
-  if (wait.kind === 'unknown') return `${failure} could not be ${isPredicted ? 'simulated' : 'measured'}`;
+  if (wait.kind === 'unknown') return `could not be ${isPredicted ? 'simulated' : 'measured'}`;
   const length = `${wait.kind === 'repair' ? '' : 'for '}${waitText(wait)}`;
-  return `${failure} ${isPredicted ? 'stops' : 'stopped'} writes ${length}${isPredicted ? '' : ' when measured'}`;
+  const stops = isPredicted ? `stops writes ${length}` : `stopped writes ${length} when measured`;
+  return `${stops}, and ${durationText(budgetMs)} is allowed`;
 }
 
 /** The verdict against the budget, or else the worst outage. The first sentence is the headline. */
@@ -90,7 +91,7 @@ export function verdictSentences(report: Report): readonly string[] {
       ? []
       : [
           `${missed.length} of ${plural(budget.failures.length, 'failure')} ${missed.length === 1 ? 'misses' : 'miss'} ` +
-            `it: ${missText(report, first)}, and ${durationText(first.budgetMs)} is allowed.`,
+            `it. The worst is ${first.failure} (${failureOf(first.failure).title}): it ${missText(report, first)}.`,
         ]),
     ...(errors === 0 ? [] : [`The configuration has ${plural(errors, 'error')}, which the findings describe.`]),
     ...(late.length === 0
@@ -196,10 +197,10 @@ export function afterCells(report: Report, { after }: Changes): Cells {
   return [['failure', 'before', 'after', 'client then waits'], ...rows];
 }
 
-const PAUSED: Readonly<Record<PauseName, string>> = {
+export const PAUSED: Readonly<Record<PauseName, string>> = {
   'gc-pause': 'the active NameNode',
-  'zkfc-pause': 'its ZKFC',
-  'network-pause': 'its network',
+  'zkfc-pause': "the active's ZKFC",
+  'network-pause': "the active's network",
 };
 
 export const PAUSE_HEADING = 'The price is the longest pause that causes no failover';
