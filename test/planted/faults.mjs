@@ -326,6 +326,20 @@ export const FAULTS = [
     caughtBy: 'test/predict/not-rehearsed.test.ts',
   },
   {
+    name: 'predict: an outage without an end is within the budget',
+    file: 'src/predict/wait.ts',
+    find: "kind === 'ends' && ms <= budgetMs",
+    replace: "kind !== 'ends' || ms <= budgetMs",
+    caughtBy: 'test/predict/budget.test.ts',
+  },
+  {
+    name: 'predict: the stated pause is too long',
+    file: 'src/predict/measure.ts',
+    find: 'totalMs: pauseMs,',
+    replace: 'totalMs: 1.5 * pauseMs,',
+    caughtBy: 'test/oracle/production/advice.slow.test.ts',
+  },
+  {
     name: "bugs: a vendor's release is judged like Apache's",
     file: 'src/bugs/releases.ts',
     find: 'parseRelease(version)?.isVendor !== false',

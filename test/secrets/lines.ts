@@ -13,6 +13,7 @@ const SET = '--set site.set.key=@@--set@@';
 export const WITHOUT_LAB = [
   ...bothForms(
     'halab predict conf --verbose --failure active-killed --runs 1 --jobs 1',
+    'halab predict conf --failure active-killed --runs 2 --jobs 1 --max-outage 1s --html p.html --markdown p.md --junit p.xml',
     'halab predict compose --findings --verbose',
     'halab drill show drill.yaml',
     'halab drill check drill.yaml',
