@@ -13,13 +13,13 @@ const SET = '--set site.set.key=@@--set@@';
 export const WITHOUT_LAB = [
   ...bothForms(
     'halab predict conf --verbose --failure active-killed --runs 1 --jobs 1',
-    'halab predict conf --failure active-killed --runs 2 --jobs 1 --max-outage 1s --html p.html --markdown p.md --junit p.xml',
     'halab predict compose --findings --verbose',
     'halab drill show drill.yaml',
     'halab drill check drill.yaml',
     'halab runbook unblock-fencing --cluster conf --full',
     'halab check --cluster conf --dry-run',
   ),
+  `halab predict conf --failure active-killed --runs 2 --max-outage 1s ${SET} ${REPORTS('predict')} --junit out/predict.xml; test -s out/predict.xml`,
   'halab runbook unblock-fencing --cluster conf --script out/runbook.sh',
   'halab runbook hand-over --cluster conf --ansible out/ansible',
   'halab drill run drill.yaml --sim --record --verbose',
