@@ -11,6 +11,7 @@ const MARGIN_MS = 30;
 const MOST_DELAY = 0.8;
 const MOST_STEPS = 6;
 const GRID = 20;
+const MOVE_POLL_MS = 100;
 
 /** Resolves when the ZKFC's next health check is `quantile` of its interval away. */
 export async function untilHealthPhase({ arena, zkfc, healthyAtMs }: SimStage, quantile: number): Promise<void> {
@@ -30,21 +31,22 @@ export async function untilHealthPhase({ arena, zkfc, healthyAtMs }: SimStage, q
 export async function untilSessionPhase(stage: SimStage, quantile: number, losesHost: boolean): Promise<void> {
   const { arena, zkfc } = stage;
   const { clock } = arena;
-  const session = sessionOf(stage);
+  const session = await sessionFor(stage, quantile);
   if (session === undefined || zkfc === undefined) return;
   const { connection, tickMs } = session;
   const { timeoutMs, lastHeardMs: beforeMs } = connection;
   await found(clock, timeoutMs, () => connection.lastHeardMs > beforeMs || undefined, timeoutMs / 100);
   const pingMs = connection.lastHeardMs - beforeMs;
   if (pingMs <= 2 * MARGIN_MS) return;
-  const wantedMs = quantileOf(quantile, tickMs, pingMs);
   // A follower reports its sessions to the leader this long before each half tick.
   const earlyMs = session.isFollower ? tickMs / 20 : 0;
-  const roundingMs = within(
-    (tickMs * (wantedMs + pingMs)) / (tickMs + pingMs),
-    earlyMs + MARGIN_MS,
-    tickMs - MARGIN_MS,
-  );
+  // The timeout counts from that report, which adds at least this much to the rounding.
+  const leastMs = session.isFollower ? modulo(earlyMs - timeoutMs, tickMs / 2) : 0;
+  const unshiftedMs = quantileOf(quantile, tickMs, pingMs);
+  // The waits range from the leader's shortest to a follower's longest.
+  const wantedMs = unshiftedMs + quantile * leastMs;
+  const roundingMs =
+    leastMs + within((tickMs * (unshiftedMs + pingMs)) / (tickMs + pingMs), MARGIN_MS, tickMs - MARGIN_MS);
 
   // Pausing the ZKFC moves its pings to the part of the tick that gives this rounding.
   let leftMs = modulo(-(connection.lastHeardMs + timeoutMs + roundingMs), tickMs);
@@ -77,6 +79,20 @@ interface Session {
   /** Whether its server is a follower, and whether it runs on the ZKFC's host. */
   readonly isFollower: boolean;
   readonly sharesHost: boolean;
+}
+
+/** A session expires soonest on the leader, and latest on a follower. For those waits, it is moved there. */
+async function sessionFor(stage: SimStage, quantile: number): Promise<Session | undefined> {
+  let session = sessionOf(stage);
+  const moves = quantile === 0 || quantile === 1 ? (stage.ensemble?.voters.length ?? 1) - 1 : 0;
+  for (let move = 0; move < moves && session?.isFollower === (quantile === 0); move++) {
+    const left = session.connection;
+    left.stream.end();
+    const moved = (): Session | undefined => [sessionOf(stage)].find((next) => next?.connection !== left);
+    session = await found(stage.arena.clock, left.timeoutMs, moved, MOVE_POLL_MS);
+    await sleep(stage.arena.clock, MOVE_POLL_MS);
+  }
+  return session;
 }
 
 /** The connection that carries the session of the active's ZKFC, as its server sees it. */

@@ -27,6 +27,31 @@ test.each([
   expect(Math.abs(most - (timeoutMs + tickMs))).toBeLessThan(200);
 });
 
+// A follower reports its sessions 150 ms before each half tick, so the rounding on it is `extraMs` longer.
+test.each([
+  [10_000, 2333, 650],
+  [11_000, 2666, 1150],
+  [15_000, 4000, 150],
+])(
+  'with ticks of 3 s, a session of %i ms reaches both extremes with every seed',
+  async (timeoutMs, pingMs, extraMs) => {
+    const hadoop = { 'ha.zookeeper.session-timeout.ms': String(timeoutMs) };
+    const source = directoryWith({ hadoop, zoo: { tickTime: '3000' } });
+    for (const seed of [1, 2, 3, 4])
+      for (const [quantile, expectedMs] of [
+        [0, timeoutMs - pingMs],
+        [1, timeoutMs + 3000 + extraMs],
+      ]) {
+        const timing = { quantile, turn: 0, hitsLeader: false };
+        const job = { source, keys: {}, failure: 'zkfc-killed', seed, timing, hadoop: '3.3.6', omitsClient: true };
+        expect(Math.abs((await simulate(job)).sample.phases.expire - expectedMs), `${seed} ${quantile}`).toBeLessThan(
+          200,
+        );
+      }
+  },
+  60_000,
+);
+
 test('a frozen NameNode is found at the next health check', async () => {
   const hadoop = {
     'ha.health-monitor.check-interval.ms': '4000',
