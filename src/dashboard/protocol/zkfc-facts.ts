@@ -25,6 +25,8 @@ export interface ControllerFacts {
   readonly lock?: { readonly session: bigint; readonly sinceMs: number } | undefined;
   /** Its last change to the breadcrumb. `nameNode` is undefined if it deleted the znode. */
   readonly breadcrumb?: { readonly nameNode: string | undefined; readonly wallMs: number };
+  /** The fencing that it is running, which can outlast its session. `target` is a NameNode's id in its nameservice. */
+  readonly fence?: { readonly target: string; readonly sinceMs: number } | undefined;
   /** Why its last attempt to become active failed. Cleared by the next success. */
   readonly failure?: { readonly reason: string; readonly wallMs: number } | undefined;
 }
@@ -55,7 +57,12 @@ export const NO_ZKFC_FACTS: ZkfcFacts = { controllers: new Map(), attempts: [] }
 export function foldZkfc(facts: ZkfcFacts, event: StampedEvent, ended: string | undefined): ZkfcFacts {
   const gone = facts.controllers.get(ended ?? '');
   if (ended !== undefined && gone !== undefined)
-    return withController(facts, ended, { health: undefined, elector: undefined, ...disconnected(gone) });
+    return withController(facts, ended, {
+      health: undefined,
+      elector: undefined,
+      fence: undefined,
+      ...disconnected(gone),
+    });
   if (event.type === 'SessionExpired' || event.type === 'SessionClosed') {
     for (const [role, { session, lock }] of facts.controllers) {
       if (session?.id !== event.session) continue;
@@ -98,6 +105,7 @@ function controllerNews(before: ControllerFacts, event: StampedEvent): Controlle
     case 'LockCreated':
       return {
         ...enter('locked'),
+        fence: undefined,
         lock: { session: event.session, sinceMs: wallMs },
         session: { id: event.session, state: 'connected' },
       };
@@ -109,9 +117,11 @@ function controllerNews(before: ControllerFacts, event: StampedEvent): Controlle
       return { session, ...(step === 'retrying' ? enter('joining') : {}) };
     }
     case 'FencingStarted':
-      return enter('fencing');
+      return { ...enter('fencing'), fence: { target: event.target, sinceMs: wallMs } };
+    case 'ActiveFenced':
+      return { fence: undefined };
     case 'ActivationRequested':
-      return enter('activating');
+      return { ...enter('activating'), fence: undefined };
     case 'TimerStarted':
       return event.timer === 'activation' ? enter('activating') : undefined;
     case 'TimerEnded':
@@ -119,7 +129,12 @@ function controllerNews(before: ControllerFacts, event: StampedEvent): Controlle
       return event.timer === 'activation' ? { ...enter('active'), failure: undefined } : undefined;
     case 'FencingFailed':
     case 'ActivationFailed':
-      return { ...enter('retrying'), ...disconnected(before), failure: { reason: event.reason, wallMs } };
+      return {
+        ...enter('retrying'),
+        ...disconnected(before),
+        fence: undefined,
+        failure: { reason: event.reason, wallMs },
+      };
     case 'BreadcrumbWritten':
       return { breadcrumb: { nameNode: event.nameNode, wallMs } };
     case 'BreadcrumbDeleted':

@@ -158,19 +158,43 @@ function controllerDetails(input: ViewInput, { role, nameNode, facts, step }: Co
 
 const methodOf = ({ method }: FencingAttempt): string => (method === undefined ? 'all methods' : methodText(method));
 
-/** The last line that the method printed, followed by its exit code if there is one. */
-function lastOutput({ output }: FencingAttempt): Span {
-  if (output === undefined) return span('not recorded', 'dim');
-  const lines = output.split('\n').filter((line) => !line.startsWith('Launched fencing command'));
-  return span(lines.slice(-2).join('; '), 'dim');
+const isBySsh = (attempt: FencingAttempt): boolean => methodOf(attempt).startsWith('sshfence');
+
+const SSH_EXIT_CODES =
+  'sshfence runs fuser on the target to kill the process at its RPC port, and then nc if nothing was killed. Each ' +
+  'exit code belongs to one of these commands. 1 from both means that nothing listens there, which is a success.';
+
+/** A script ends with its last line and its exit code. sshfence runs several commands, and ends with its conclusion. */
+function lastOutput(attempt: FencingAttempt): Span {
+  if (attempt.output === undefined) return span('not recorded', 'dim');
+  const lines = attempt.output.split('\n').filter((line) => !line.startsWith('Launched fencing command'));
+  return span(lines.slice(isBySsh(attempt) ? -1 : -2).join('; '), 'dim');
+}
+
+/** The fencing that is running, or else the result of the latest attempt. */
+function fencingSummary(
+  { facts, nowMs }: ViewInput,
+  zkfcs: readonly RoleStatus[],
+  latest: FencingAttempt | undefined,
+): readonly Span[] {
+  const running = zkfcs.flatMap((role) => {
+    const { fence } = facts.zkfc.controllers.get(role.id) ?? {};
+    if (fence === undefined || role.state !== 'running') return [];
+    const elapsed = span(`${ageText(nowMs, fence.sinceMs)} so far`, 'dim');
+    return [span(`${localId(role.id)} is fencing ${fence.target}`, 'wait'), elapsed];
+  });
+  if (running.length > 0) return running;
+  if (latest === undefined) return [span('none so far', 'dim')];
+  const { target, succeeded, wallMs } = latest;
+  const result = succeeded ? span(`${target} was fenced`) : span(`${target} is not fenced`, 'bad');
+  return [result, span(agoText(nowMs, wallMs), 'dim')];
 }
 
 function fencingRows(input: ViewInput, zkfcs: readonly RoleStatus[]): readonly ViewRow[] {
   const { facts, width, nowMs } = input;
   const attempts = facts.zkfc.attempts.filter(({ role }) => zkfcs.some(({ id }) => id === role)).reverse();
-  const [latest] = attempts;
-  if (latest === undefined) return [heading(width, 'Fencing', span('none so far', 'dim'))];
-  const isFenced = latest.succeeded;
+  const summary = fencingSummary(input, zkfcs, attempts[0]);
+  if (attempts.length === 0) return [heading(width, 'Fencing', ...summary)];
   const rows = table<FencingAttempt>(
     width,
     [
@@ -197,14 +221,11 @@ function fencingRows(input: ViewInput, zkfcs: readonly RoleStatus[]): readonly V
           'A ZKFC first asks the old active to become standby (transitionToStandby). If that fails, it tries the ' +
             'methods of dfs.ha.fencing.methods in order until one succeeds. If none does, it gives up the lock and ' +
             'tries again, and no NameNode becomes active meanwhile.',
+          ...(isBySsh(attempt) ? [SSH_EXIT_CODES] : []),
         ),
     }),
   );
-  const summary = span(`${latest.target} ${isFenced ? 'was fenced' : 'is not fenced'}`, isFenced ? 'plain' : 'bad');
-  return [
-    heading(width, 'Fencing', summary, span(agoText(nowMs, latest.wallMs), 'dim'), span('newest first', 'dim')),
-    ...rows,
-  ];
+  return [heading(width, 'Fencing', ...summary, span('newest first', 'dim')), ...rows];
 }
 
 const shortened = (text: string, width: number): string =>

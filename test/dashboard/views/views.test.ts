@@ -167,6 +167,20 @@ describe('ZKFC and Znodes', () => {
       expect(textOf(zkfcView(await checked(scene, { old: true })))).toMatch(/✕ failed +all methods +Unable to fence/);
     }));
 
+  test('give the conclusion of sshfence, and put a running fence above an earlier one', () =>
+    inScene({ hadoop: { 'dfs.ha.fencing.methods': 'sshfence' } }, async (scene) => {
+      await scene.act('kill', 'active');
+      await scene.pass(2000);
+      const rows = zkfcView(await checked(scene));
+      expect(textOf(rows)).toMatch(/Fencing {2}nn1 was fenced[\s\S]*✓ fenced +sshfence +Verified that/);
+      expect(detailsOf(rows, /✓ fenced/)).toMatch(/exit code 1[\s\S]*1\sfrom both means/);
+      await scene.act('start', 'nn1');
+      await scene.pass(5000);
+      expect(await scene.act('pause', 'active')).toBe('nn2');
+      await scene.pass(4500);
+      expect(textOf(zkfcView(await checked(scene)))).toMatch(/^Fencing {2}zkfc1 is fencing nn2 · \d s so far/m);
+    }));
+
   test('show who is active in a recording that began after the election', () =>
     inScene({}, async (scene) => {
       const text = textOf(zkfcView({ ...(await scene.input()), facts: noFacts() }));
