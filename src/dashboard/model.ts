@@ -194,7 +194,7 @@ function movedAcross(state: DashboardState, by: number): Step {
 
 function scrolled(state: DashboardState, by: number): Step {
   if (isList(state)) return moved(state, by);
-  return step(state, { eventScroll: clamp(state.eventScroll - by, overview(state).olderEvents + 1) });
+  return step(state, { eventScroll: clamp(state.eventScroll - by, overview(state).olderEvents() + 1) });
 }
 
 function entered(state: DashboardState): Step {

@@ -1,4 +1,4 @@
-/** The failover panel: a title line and a fixed number of rows, and the page that has all that they leave out. */
+/** The failover panel: a title line and a few rows, and the page that has all that they leave out. */
 import type { Account } from '../../account/state.js';
 import type { FaultInForce } from '../../base/fault.js';
 import { drillLines } from '../drill-view.js';
@@ -137,20 +137,25 @@ function hintOf(scene: Scene): string {
   return `To see one, select ${active.id} and press k twice to kill it.`;
 }
 
-/** Exactly `rows` lines below the title. */
-export function failoverPanel(
-  scene: Scene,
-  width: number,
-  rows: number,
-  drawn: readonly FaultInForce[],
-): readonly Line[] {
+export interface FailoverPanel {
+  /** The rows below the title that all its statements take. */
+  readonly needs: number;
+  /** The title, and at most `rows` lines below it. */
+  draw(rows: number): readonly Line[];
+}
+
+export function failoverPanel(scene: Scene, width: number, drawn: readonly FaultInForce[]): FailoverPanel {
   const { title, age, items } = panelOf(scene, partsOf(scene, subjectOf, width - INDENT), width - INDENT, drawn);
-  const { lines, isComplete } = fitItems(items, rows);
-  const shown = items.length === 0 && title[0] === PLAIN_TITLE ? [[span(hintOf(scene), 'dim')]] : lines;
-  const right = [...(age === undefined ? [] : [span(age, 'dim')]), ...(isComplete ? [] : [MORE])];
-  while (right.length > 0 && lineWidth([...title, ...right]) + INDENT + 2 + 2 * right.length > width) right.shift();
-  const end = right.flatMap((part, index) => (index === 0 ? [part] : [span('  '), part]));
-  return [rule(title, end, width), ...Array.from({ length: rows }, (_, row) => indented(shown[row] ?? []))];
+  const hint = items.length === 0 && title[0] === PLAIN_TITLE ? hintOf(scene) : '';
+  const draw = (rows: number): readonly Line[] => {
+    const { lines, isComplete } = fitItems(items, rows);
+    const shown = hint === '' ? lines : [[span(hint, 'dim')]].slice(0, rows);
+    const right = [...(age === undefined ? [] : [span(age, 'dim')]), ...(isComplete ? [] : [MORE])];
+    while (right.length > 0 && lineWidth([...title, ...right]) + INDENT + 2 + 2 * right.length > width) right.shift();
+    const end = right.flatMap((part, index) => (index === 0 ? [part] : [span('  '), part]));
+    return [rule(title, end, width), ...shown.map(indented)];
+  };
+  return { needs: items.reduce((sum, { forms }) => sum + (forms[0]?.length ?? 0), 0), draw };
 }
 
 /** The whole panel, and below its own title the subject that the panel has not chosen. Nothing if both are empty. */

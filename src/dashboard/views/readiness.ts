@@ -64,7 +64,7 @@ export function nextStepItems(scene: Scene, group: FindingGroup | undefined, wid
   const step = chosen && nextStepOf(scene, chosen);
   if (step === undefined) return [];
   const label = span('Next: ', 'strong');
-  return [{ ...textItem('next', [label, ...step], width, [label, ...step.slice(-1)]), step: chosen }];
+  return [{ ...textItem('next', [label, ...step], width, [label, ...step.slice(-1)], step.slice(1)), step: chosen }];
 }
 
 const ANSWER_STYLES: Readonly<Record<RequirementRow['answer'], Style>> = {

@@ -1,49 +1,101 @@
-/** The roles as a scrolling table, for a screen on which the cards do not fit. NameNodes come first. */
-import type { RoleStatus } from '../../cluster/status.js';
-import { rule } from '../protocol/layout.js';
-import { rolesOfKind } from '../protocol/roles.js';
+/** A group of roles as a table, which also has their figures and hosts. Its height depends only on the topology. */
+import { cut } from '../protocol/layout.js';
 import type { Scene } from '../scene.js';
 import { cell, span, textWidth, type Line } from '../text.js';
-import { KINDS, roleLine, type RolesBlock } from './roles.js';
+import type { HostNamer } from './host-names.js';
+import type { Group, Member } from './role-groups.js';
+import { roleLine } from './roles.js';
 
-/** The cursor, a state and the gaps. */
-const LEAST_WIDTH = 21;
-const MOST_WIDTH = 36;
+export interface RoleTable {
+  /** Infinity if the screen is too narrow for it. */
+  readonly height: number;
+  draw(selected: string | undefined): readonly Line[];
+}
 
-/** As many columns as fit, in at most `room` lines. It scrolls by columns. */
-export function roleTable(scene: Scene, selected: string | undefined, fullWidth: number, room: number): RolesBlock {
-  const { status } = scene.history;
-  const all = KINDS.flatMap((kind) => rolesOfKind(status, kind));
-  const idWidth = Math.max(0, ...all.map(({ id }) => textWidth(id)));
-  const hostWidth = Math.min(Math.max(0, ...all.map(({ host }) => textWidth(host))), Math.ceil(fullWidth / 6));
-  const across = Math.max(1, Math.floor(fullWidth / (idWidth + hostWidth + LEAST_WIDTH)));
-  const width = Math.min(Math.floor(fullWidth / across), idWidth + hostWidth + MOST_WIDTH) - 2;
-  const height = Math.max(1, Math.min(room - 1, Math.ceil(all.length / across)));
-  const columns = Array.from({ length: Math.ceil(all.length / height) }, (_, at) =>
-    all.slice(at * height, (at + 1) * height),
-  );
-  const first = Math.max(0, columns.findIndex((roles) => roles.some(({ id }) => id === selected)) - across + 1);
-  const shown = columns.slice(first, first + across);
-  const entry = (role: RoleStatus): Line => {
-    const place = [cell(role.host, hostWidth, 'dim'), span(' ')];
-    return [...roleLine(scene, role, { isSelected: role.id === selected, idWidth, width, place }), span(' │', 'dim')];
+/** The cursor, and the blank after an id. */
+const ID_MARGIN = 2;
+const STATE_WIDTH = 16;
+const FIGURE_WIDTH = 12;
+const GAP = 2;
+
+const widest = (texts: readonly string[]): number => Math.max(0, ...texts.map(textWidth));
+const idWidthOf = (members: readonly Member[]): number => widest(members.map(({ role }) => role.id));
+const hostWidthOf = (members: readonly Member[], nameOf: HostNamer): number =>
+  widest(members.map(({ role }) => nameOf(role.host)));
+
+/** A row for each NameNode, with its ZKFC and their host. `all` are the members of every nameservice. */
+export function pairTable(
+  scene: Scene,
+  { members }: Group,
+  all: readonly Member[],
+  namers: readonly HostNamer[],
+  width: number,
+): RoleTable {
+  const columns = [...Map.groupBy(all, ({ role }) => role.kind)].map(([kind, own]) => {
+    const idWidth = idWidthOf(own);
+    const least = idWidth + ID_MARGIN + widest(own.map(({ state }) => state.text));
+    return { kind, idWidth, least, usual: idWidth + ID_MARGIN + STATE_WIDTH };
+  });
+  const left = (widthOf: (column: (typeof columns)[number]) => number): number =>
+    columns.reduce((rest, column) => rest - widthOf(column) - GAP, width);
+  const rows: Member[][] = [];
+  for (const member of members) {
+    const last = rows.at(-1);
+    if (member.role.kind === 'zkfc' && last?.length === 1 && last[0]?.role.host === member.role.host) last.push(member);
+    else rows.push([member]);
+  }
+  const draw = (selected: string | undefined): readonly Line[] => {
+    const room = left(({ least, usual }) => Math.max(least, usual));
+    const nameOf = namers.find((each) => hostWidthOf(all, each) <= room) ?? namers.at(-1) ?? String;
+    const spare = Math.min(Math.floor((room - hostWidthOf(all, nameOf)) / columns.length), FIGURE_WIDTH);
+    return rows.map((row) => {
+      const cells = columns.flatMap(({ kind, idWidth, least, usual }) => {
+        const { role, isFaulty } = row.find((each) => each.role.kind === kind) ?? {};
+        const cellWidth = spare < 0 ? least : Math.max(least, usual) + spare;
+        const line = role
+          ? roleLine(scene, role, { isSelected: role.id === selected, isFaulty, idWidth, width: cellWidth })
+          : [cell('', cellWidth)];
+        return [...line, span(' '.repeat(GAP))];
+      });
+      return cut([...cells, span(nameOf(row[0]?.role.host ?? ''), 'dim')], width);
+    });
   };
-  const count = shown.flat().length;
-  const range = count < all.length ? `${first * height + 1}-${first * height + count} of ${all.length}` : '';
-  // A failure must be visible even if its row is not.
-  const failed = all.filter(({ answers }) => !answers).map(({ id }) => id);
-  const summary = [
-    span(`${status.hosts.length} hosts  `, 'strong'),
-    failed.length === 0
-      ? span(`all ${all.length} roles answer`, 'dim')
-      : span(`${failed.length} not answering: ${failed.join(' ')}`, 'wait'),
-  ];
-  return {
-    lines: [
-      rule(summary, [span(range, 'dim')], fullWidth),
-      ...Array.from({ length: height }, (_, row) => shown.flatMap((roles) => roles.slice(row, row + 1).flatMap(entry))),
-    ],
-    columns: columns.map((roles) => roles.map(({ id }) => id)),
-    drawn: [],
+  return { height: left(({ usual }) => usual) < 0 ? Infinity : rows.length, draw };
+}
+
+/** The label, and below it the members in columns. `all` are the members of the groups that share those columns. */
+export function memberTable(
+  scene: Scene,
+  { label, members }: Group,
+  all: readonly Member[],
+  namers: readonly HostNamer[],
+  width: number,
+): RoleTable {
+  const idWidth = idWidthOf(all);
+  const acrossOf = (nameOf: HostNamer): number =>
+    Math.floor(width / (idWidth + ID_MARGIN + hostWidthOf(all, nameOf) + 1 + STATE_WIDTH + GAP));
+  const heightOf = (nameOf: HostNamer): number => 1 + Math.ceil(members.length / acrossOf(nameOf));
+  const shortest = namers.at(-1) ?? String;
+  const draw = (selected: string | undefined): readonly Line[] => {
+    const nameOf = namers.find((each) => acrossOf(each) === acrossOf(shortest)) ?? shortest;
+    const [across, hostWidth] = [acrossOf(nameOf), hostWidthOf(all, nameOf)];
+    const most = idWidth + ID_MARGIN + hostWidth + 1 + STATE_WIDTH + FIGURE_WIDTH;
+    const cellWidth = Math.min(Math.floor(width / across) - GAP, most);
+    const cells = members.map(({ role, isFaulty }) => {
+      const place = [cell(nameOf(role.host), hostWidth + 1, 'dim')];
+      const line = roleLine(scene, role, {
+        isSelected: role.id === selected,
+        isFaulty,
+        idWidth,
+        width: cellWidth,
+        place,
+      });
+      return [...line, span(' │', 'dim')];
+    });
+    const rows = Array.from({ length: heightOf(nameOf) - 1 }, (_, row) =>
+      cells.slice(row * across, (row + 1) * across),
+    );
+    return [label, ...rows.map((row) => row.flat())];
   };
+  return { height: heightOf(shortest), draw };
 }

@@ -17,34 +17,52 @@ import { roleRows } from '../rows.js';
 import type { Scene } from '../scene.js';
 import { cell, fit as fitTo, lineWidth, span, type Line, type Span } from '../text.js';
 import { faultLines } from './fault-names.js';
+import type { Claim } from './shares.js';
 
 export const KINDS = Object.keys(DAEMON_NAMES) as readonly RoleStatus['kind'][];
 
 /** From this width, a role's line has room for its figure and its release. */
 const ROOMY_WIDTH = 31;
 
-/** Roles on screen, as cards or as a table. */
-export interface RolesBlock {
+export interface DrawnRoles {
   readonly lines: readonly Line[];
-  /** The roles' ids by column and row, for the arrow keys. */
+  /** The roles' ids by card or group, for the arrow keys. */
   readonly columns: readonly (readonly (string | undefined)[])[];
+}
+
+/** The overview's roles, as cards or as a summary. */
+export interface RolesBlock {
+  readonly claim: Claim;
   /** The faults that are drawn as links. */
   readonly drawn: readonly FaultInForce[];
+  /** Lines for which it has no row. They can go into blank ones of the failover panel. */
+  readonly leftOver: readonly Line[];
+  draw(rows: number): DrawnRoles;
 }
 
 export const faultsOn = ({ history }: Scene, names: readonly string[]): readonly FaultInForce[] =>
   history.status.faults.filter((fault) => concerned(fault).some((party) => party === '*' || names.includes(party)));
 
-/** The word of `halab status`, with a sign so that colour is not needed. */
-function stateSpan({ history, nowMs }: Scene, role: RoleStatus): Span {
-  const { text, style } = stateOf(history.status, role);
+/** A role's state. The full form adds for how long it has been dead or paused. */
+export function stateSpans(scene: Scene, role: RoleStatus): { readonly brief: Span; readonly full: Span } {
+  const { history, nowMs } = scene;
+  const { fence } = history.protocol.zkfc.controllers.get(role.id) ?? {};
+  if (fence !== undefined && role.state === 'running') {
+    const fencing = span(`◆ fencing ${fence.target}`, 'wait');
+    return { brief: fencing, full: fencing };
+  }
+  const brief = stateSpan(scene, role);
   const interrupted = history.notes.get(role.id)?.interrupted;
-  const age = interrupted === undefined ? '' : ` ${ageText(nowMs, interrupted.atMs)}`;
+  const hasAge = interrupted !== undefined && (role.state === 'dead' || role.state === 'paused');
+  return { brief, full: hasAge ? span(`${brief.text} ${ageText(nowMs, interrupted.atMs)}`, brief.style) : brief };
+}
+
+/** The word of `halab status`, with a sign so that colour is not needed. */
+function stateSpan({ history }: Scene, role: RoleStatus): Span {
+  const { text, style } = stateOf(history.status, role);
+  const hasAborted = history.notes.get(role.id)?.interrupted?.how === 'aborted';
   if (role.state === 'dead' || role.state === 'paused')
-    return span(
-      `${role.state === 'dead' ? '✕' : '░'} ${interrupted?.how === 'aborted' ? 'aborted' : text}${age}`,
-      style,
-    );
+    return span(`${role.state === 'dead' ? '✕' : '░'} ${hasAborted ? 'aborted' : text}`, style);
   if (style === 'good' && isStale(history, role)) return span('▒ active (stale)', 'wait');
   if (style === 'good' && isHung(role, history.status.faults)) return span('▒ active (hung)', 'wait');
   if (style === 'good' && !isServing(history, role)) return span('▒ not answering', 'wait');
@@ -88,23 +106,33 @@ function figureText({ history }: Scene, role: RoleStatus): string {
 const releaseText = ({ history, replay }: Scene, role: RoleStatus): string =>
   replay ? '' : releaseOf(history.status, role);
 
+/** The cursor or the mark of a fault, and the name. */
+export const roleName = (name: string, width: number, isSelected: boolean, isFaulty: boolean): Line => [
+  isSelected ? span('>', 'key') : span(isFaulty ? '▼' : ' ', 'wait'),
+  cell(name, width, isSelected ? 'selected' : 'strong'),
+];
+
+interface RoleLineOptions {
+  readonly isSelected: boolean;
+  /** Default: whether a fault is in force on the role itself. */
+  readonly isFaulty?: boolean | undefined;
+  readonly idWidth: number;
+  readonly width: number;
+  readonly place?: Line;
+}
+
 /** Exactly `width` columns: the id, `place`, the state and what fits of the figure and release. A click selects it. */
 export function roleLine(
   scene: Scene,
   role: RoleStatus,
-  { isSelected, idWidth, width, place = [] }: { isSelected: boolean; idWidth: number; width: number; place?: Line },
+  { isSelected, isFaulty = faultsOn(scene, [role.id]).length > 0, idWidth, width, place = [] }: RoleLineOptions,
 ): Line {
-  const isFaulty = faultsOn(scene, place.length > 0 ? [role.id, role.host] : [role.id]).length > 0;
-  const start = [
-    isSelected ? span('>', 'key') : span(isFaulty ? '▼' : ' ', 'wait'),
-    cell(role.id, idWidth, isSelected ? 'selected' : 'strong'),
-    span(' '),
-    ...place,
-  ];
+  const start = [...roleName(role.id, idWidth, isSelected, isFaulty), span(' '), ...place];
   const release = releaseText(scene, role);
   // While releases differ, they matter more than a txid or an epoch.
   const needsRelease = release !== '' && isReleaseInFlux(scene.history.status, role);
-  const state = stateSpan(scene, role);
+  const { brief, full } = stateSpans(scene, role);
+  const state = lineWidth([...start, full]) <= width ? full : brief;
   const isTight = needsRelease && lineWidth([...start, state]) + release.length >= width;
   const left = [...start, isTight ? { ...state, text: state.text.replace('holds lock', 'lock') } : state];
   const room = width - lineWidth(left);

@@ -297,7 +297,7 @@ function waitItems(wait: Wait, nowMs: number, width: number): readonly PanelItem
   const figures = [span(` ${elapsed} of ${durationText(timer.timeoutMs)}`), key];
   const barWidth = lineWidth(figures) + 8 > width ? 0 : width < 100 ? 8 : 24;
   return [
-    textItem('wait', [span(text), ...left], width, spread([span(text)], left, width)),
+    textItem('wait', [span(text), ...left], width, spread([span(text)], left, width), left),
     textItem('timer', [...bar(elapsedMs / timer.timeoutMs, barWidth, 'wait'), ...figures], width),
   ];
 }

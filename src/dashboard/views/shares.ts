@@ -1,4 +1,4 @@
-/** The rows of the overview's regions. They depend only on the screen's height and on the topology. */
+/** The rows of the overview's regions. Their shares depend only on the screen's size and on the topology. */
 
 export interface Shares {
   /** The rows below the failover panel's title. */
@@ -8,6 +8,7 @@ export interface Shares {
   /** What the roles and the lanes have together. The events get what they leave. */
   readonly free: number;
   readonly leastLanes: number;
+  readonly leastEvents: number;
 }
 
 /** From this height of the body on: the rows of the panel, and the least rows of events. */
@@ -28,5 +29,27 @@ export function sharesOf(height: number, nameNodes: number): Shares {
   const isRoomy = height >= ROOMY;
   const separators = isRoomy ? 4 : 3;
   const free = Math.max(height - separators - panel - leastEvents, 0);
-  return { panel, isRoomy, free, leastLanes: Math.min(nameNodes, Math.floor(free / 2)) };
+  return { panel, isRoomy, free, leastEvents, leastLanes: Math.min(nameNodes, Math.floor(free / 2)) };
+}
+
+/** A Claim is what one region makes of its share, in rows. */
+export interface Claim {
+  readonly share: number;
+  /** The part of the share that is not blank. */
+  readonly fills: number;
+  /** With fewer rows, something is cut off. */
+  readonly needs: number;
+}
+
+/** Each region has its share, except that one which is cut off borrows blank rows. Earlier ones borrow and lend first. */
+export function rowsOf<Name extends string>(claims: Readonly<Record<Name, Claim>>): Record<Name, number> {
+  const regions = Object.entries<Claim>(claims).map(([name, claim]) => ({ name, ...claim, rows: claim.share }));
+  for (const borrower of regions)
+    for (const lender of regions) {
+      const blank = lender.needs > lender.share ? 0 : lender.rows - Math.max(lender.fills, lender.needs);
+      const lent = Math.max(0, Math.min(borrower.needs - borrower.rows, blank));
+      borrower.rows += lent;
+      lender.rows -= lent;
+    }
+  return Object.fromEntries(regions.map(({ name, rows }) => [name, rows])) as Record<Name, number>;
 }

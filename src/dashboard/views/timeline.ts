@@ -71,19 +71,38 @@ function signsOf(changes: readonly LaneChange[], stepMs: number, first: number, 
   return ranks.map((rank) => looks[rank]?.[0] ?? BLANK);
 }
 
-/** At most `room` lanes: the NameNodes, the load, and then the other roles. */
-export function timeline(scene: Scene, width: number, room: number, axisLabel: string): Timeline {
-  const { history, nowMs, replay, watched, drill, writer } = scene;
-  const { status, lanes, marks } = history;
-  const all = rolesOfKind(status, 'namenode');
-  const urgent = servicesByUrgency(history).flatMap((name) => rolesOfKind(status, 'namenode', name));
-  const nameNodes = all.length <= room ? all : urgent;
-  const others: RoleStatus[] = [];
-  for (const kind of ['zkfc', 'journalnode', 'zookeeper'] as const) {
-    const roles = rolesOfKind(status, kind);
-    if (nameNodes.length + others.length + roles.length + 1 <= room) others.push(...roles);
+/** A role, or the client load. */
+export type Lane = RoleStatus | 'load';
+
+/** Each NameNode, and the load, which logs do not show. */
+export const mainLanes = ({ history, replay }: Scene): readonly Lane[] => [
+  ...rolesOfKind(history.status, 'namenode'),
+  ...(replay?.incident === undefined ? (['load'] as const) : []),
+];
+
+/** At most `room` lanes. Of the main ones, observers give way first, then the load, and then the calm nameservices. */
+export function lanesOf(scene: Scene, room: number): readonly Lane[] {
+  const { history } = scene;
+  const main = mainLanes(scene);
+  if (main.length > room) {
+    const urgent = servicesByUrgency(history).flatMap((name) => rolesOfKind(history.status, 'namenode', name));
+    const rankOf = (lane: Lane): number =>
+      lane === 'load' ? main.length : lane.haState === 'OBSERVER' ? main.length + 1 : urgent.indexOf(lane);
+    const kept = main.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, Math.max(room, 0));
+    return main.filter((lane) => kept.includes(lane));
   }
-  const labelWidth = Math.max(6, ...[...nameNodes, ...others].map(({ id }) => textWidth(id))) + INDENT + 1;
+  const lanes = [...main];
+  for (const kind of ['zkfc', 'journalnode', 'zookeeper'] as const) {
+    const roles = rolesOfKind(history.status, kind);
+    if (lanes.length + roles.length <= room) lanes.push(...roles);
+  }
+  return lanes;
+}
+
+export function timeline(scene: Scene, width: number, shown: readonly Lane[], axisLabel: string): Timeline {
+  const { history, nowMs, replay, watched, drill, writer } = scene;
+  const { lanes, marks } = history;
+  const labelWidth = Math.max(6, ...shown.map((each) => (each === 'load' ? 0 : textWidth(each.id)))) + INDENT + 1;
   const beganMs = Math.min(nowMs, ...[...lanes.values()].map(([change]) => change?.fromMs ?? nowMs));
   // A history that is shorter than the screen is drawn at a finer scale.
   const steps = ((replay?.toMs ?? nowMs) - beganMs) / history.edits.stepMs;
@@ -121,13 +140,10 @@ export function timeline(scene: Scene, width: number, room: number, axisLabel: s
     'dim',
   );
   const isFromLogs = replay?.incident !== undefined;
-  const drawn = [
-    ...nameNodes.map(roleLane),
-    ...(isFromLogs
-      ? []
-      : [lane(hasWrites ? 'writes' : 'edits', most > 0 || (hasWrites && load.includes(SUSPENDED)) ? load : [idle])]),
-    ...others.map(roleLane),
-  ].slice(0, Math.max(room, 0));
+  const hasLoad = most > 0 || (hasWrites && load.includes(SUSPENDED));
+  const drawn = shown.map((each) =>
+    each === 'load' ? lane(hasWrites ? 'writes' : 'edits', hasLoad ? load : [idle]) : roleLane(each),
+  );
   const faults = isFromLogs || watched ? [] : columns.map((at) => faultSign(marks, at * stepMs, (at + 1) * stepMs));
   const clockAt = (column: number): string => clockText((first + column) * stepMs).slice(0, stepMs < 50 ? 10 : 8);
   const axis = axisSigns(faults, width - labelWidth, clockAt);

@@ -77,7 +77,7 @@ function compare(source) {
   const picture = pictureOf(source);
   const { takeover, wait, frozenActive } = picture.failover;
   const { title, length, steps, wait: { countdown } = {} } = narrationOf(picture, NARRATION_WORDS.en);
-  const panel = failoverPanel(source.scene('Overview'), 300, 14, []).map(plainText).join('\n');
+  const panel = failoverPanel(source.scene('Overview'), 300, []).draw(14).map(plainText).join('\n');
   const context = `${JSON.stringify(source.actions)} at ${source.time.atMs}:\n${panel}`;
   const heading = HEADINGS[takeover?.state]?.(takeover);
   if (heading !== undefined) expect(panel, context).toContain(heading);
