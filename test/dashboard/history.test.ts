@@ -121,7 +121,7 @@ test.each([
   [
     'one lost JournalNode',
     [signal(0, 'RoleKilled', 'jn1')],
-    /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*Failover ─+\n+─ Timeline/,
+    /● nn2 ACTIVE\n.*unknown: a recording[\s\S]*Failover ─+\n+ {2}lock nn2, breadcrumb nn2\n─ Timeline/,
   ],
   [
     'two lost JournalNodes',
@@ -140,7 +140,7 @@ test.each([
 test('a stopped lab is not reported as a set of failures', () => {
   const history = after(...rolesOf(healthy.status).map(({ id }) => event(0, id, 'RoleStopped', { code: 0 })));
   expect(screenOf({ ...history, status: { ...history.status, dir: '/lab' } })).toMatch(
-    /Failover ─+\n +The lab is not running.*\n+─ Timeline/,
+    /Failover ─+\n +The lab is not running.*\n+ {2}lock unknown, breadcrumb unknown\n─ Timeline/,
   );
 });
 

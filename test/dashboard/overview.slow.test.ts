@@ -22,7 +22,7 @@ const SIZES = [
 function landmarksOf(rows) {
   const timeline = rows.findIndex((row) => /^─ Timeline {1,2}█ active {1,2}─ standby .*─$/.test(row));
   return [
-    rows.findIndex((row) => /^(┌ |─ \d+ hosts)/.test(row)),
+    rows.findIndex((row) => /^[┌─] /.test(row)),
     rows.slice(0, timeline).findLastIndex((row) => /^─ \S.* ─/.test(row)),
     timeline,
     rows.findIndex((row) => row.startsWith('─ Events ')),
@@ -30,7 +30,15 @@ function landmarksOf(rows) {
   ];
 }
 
-function judge(screen, expected) {
+/** Whether a title can have moved because the summary, a main lane or a full panel borrows rows in one of the frames. */
+function borrows(rows, before, nameNodes) {
+  const [[, panel, timeline, , axis], [, formerPanel, formerTimeline]] = [landmarksOf(rows), before];
+  const lanes = [timeline, formerTimeline].map((title) => axis - title - 1);
+  if (timeline !== formerTimeline) return Math.max(...lanes) <= nameNodes + 1;
+  return rows[3].startsWith('─') || (panel < formerPanel && !rows.slice(3, timeline).includes(''));
+}
+
+function judge(screen, expected, nameNodes) {
   for (const [width, height, events] of SIZES) {
     const frame = screen.frame({ size: { width, height } });
     const rows = frame.map((line) => plainText(line).trimEnd());
@@ -38,7 +46,8 @@ function judge(screen, expected) {
     const landmarks = landmarksOf(rows);
     const [roles, panel, timeline, list, axis] = landmarks;
     expected[height] ??= landmarks;
-    expect(landmarks, text).toEqual(expected[height]);
+    const fixed = borrows(rows, expected[height], nameNodes) ? 3 : 0;
+    expect(landmarks.slice(fixed), text).toEqual(expected[height].slice(fixed));
     expect(roles === 3 && roles < panel && panel < timeline && timeline < axis && axis <= list, text).toBe(true);
     expect(height - 3 - list, text).toBeGreaterThanOrEqual(events);
     expect(text).not.toMatch(/^ *\d+ \w+ ago$/m);
@@ -46,8 +55,7 @@ function judge(screen, expected) {
     if (width >= 80 && body.some((row) => row.includes('…'))) expect(rows[panel], text).toMatch(/c more$/);
     if (!/● \S+ ACTIVE/.test(rows[0]) || / ✕ /.test(rows[0])) continue;
     const red = frame.flat().filter(({ style, text }) => style === 'bad' && text.trim() !== '');
-    // A narrow card cuts off the age.
-    expect(plainText(red).replace(/✕( (dead|aborted)(( \d*( \w*)?)?…| \d+ \w+)?)?/g, ''), text).toBe('');
+    expect(plainText(red).replace(/✕( (dead|aborted)( \d+ \w+)?)?/g, ''), text).toBe('');
   }
 }
 
@@ -55,10 +63,10 @@ test.for([...seedsOf(1, isExtended ? 20 : 6), ...(isExtended && !process.env.ORA
   'the regions keep their rows, and only an outage or a dead role is red: seed %i',
   (seed) => {
     const screen = new SimScreen();
-    const work = async ({ arena, dice, pass }) => {
+    const work = async ({ arena, shape, dice, pass }) => {
       const expected = {};
       await screen.watch(arena);
-      judge(screen, expected);
+      judge(screen, expected, shape.nameNodes);
       const { active, hosts } = await arena.observe();
       const role = hosts.flatMap(({ roles }) => roles).find(({ id }) => id === active);
       const losses = [
@@ -72,7 +80,7 @@ test.for([...seedsOf(1, isExtended ? 20 : 6), ...(isExtended && !process.env.ORA
         await inject();
         for (const ms of [300, 5000, 70_000]) {
           await pass(ms);
-          judge(screen, expected);
+          judge(screen, expected, shape.nameNodes);
         }
       }
     };

@@ -73,10 +73,13 @@ export class SimScreen {
     return this.#fold();
   }
 
+  get scene() {
+    return { history: this.#fold(), nowMs: this.#arena.world.wallMs(), logs: [], writer: this.#writer };
+  }
+
   /** `changes` apply to the dashboard's state: `view`, `size` or `page`. */
   frame(changes = {}) {
-    const scene = { history: this.#fold(), nowMs: this.#arena.world.wallMs(), logs: [], writer: this.#writer };
-    return this.#code.renderFrame({ ...initialState(scene, { width: 80, height: 24 }), ...changes });
+    return this.#code.renderFrame({ ...initialState(this.scene, { width: 80, height: 24 }), ...changes });
   }
 
   text(changes = {}) {

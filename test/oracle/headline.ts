@@ -8,9 +8,10 @@ import { inCase } from './cases.js';
 import { injectAimedFault, injectRandomFault } from './faults.js';
 import { Truth } from './headline-truth.js';
 import { judgeBlockedClient, judgeOutlook, judgePanel } from './panel.js';
+import { roleWordsOf } from './role-words.js';
 import { loseServers } from './voting.js';
 
-/** Large enough for the cards of every topology. */
+/** Large enough for the roles of every topology. */
 const SIZE = { width: 130, height: 40 };
 /** A role reports a change a moment after making it, so a state is judged only if it lasts this long. */
 const STEADY_MS = 50;
@@ -31,7 +32,6 @@ const WORDS = [
   [/^\w/, { process: 'running' }],
 ];
 
-const cardWord = (text, id) => new RegExp(`│.${id} +(?:[^\\w ] )?([^│]*)`).exec(text)?.[1];
 const statusWord = (text, id) => new RegExp(`^(?!active )\\S+ +${id} +(.*)`, 'm').exec(text)?.[1];
 const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 const isSettled = ({ kind, process, state }) =>
@@ -68,7 +68,8 @@ async function judgeScreen(lab) {
   const { text, roles } = await steadily(lab, () => lab.screen.text({ size: SIZE }));
   const claim = lab.claimsIn(text);
   const [header, verdict] = text.split('\n');
-  judgeWords(claim, 'card', roles, (id) => cardWord(text, id));
+  const words = roleWordsOf(text, lab.arena.map);
+  judgeWords(claim, 'card', roles, (id) => words.get(id));
   const successors = / {2}ready: (.*) can take over/.exec(verdict)?.[1] ?? '';
   claim('verdict', /^Readiness {2}(ready|at risk|not ready|unknown): \w/.test(verdict), 'no verdict');
   for (const { id, process, state } of roles.filter((role) => role.kind === 'namenode' && isSettled(role))) {
@@ -150,7 +151,9 @@ async function judgeHaadmin(lab) {
   const isLossy = has('loss', 'delay', 'bandwidth');
   for (const [at, id] of ids.entries()) {
     const answer = answers[at];
-    const words = [cardWord(text, id), statusWord(table, id)].map((word) => word?.toLowerCase() ?? '');
+    const words = [roleWordsOf(text, arena.map).get(id), statusWord(table, id)].map(
+      (word) => word?.toLowerCase() ?? '',
+    );
     const why = `haadmin: ${id} is ${answer}; the others: ${words.join(', ')}`;
     const agrees = (word) => word.startsWith(answer) || (isLossy && /^(no answer|not answering)/.test(word));
     if (/^(active|standby|observer)$/.test(answer)) claim('haadmin', words.every(agrees), why);

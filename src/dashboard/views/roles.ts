@@ -43,14 +43,12 @@ export interface RolesBlock {
 export const faultsOn = ({ history }: Scene, names: readonly string[]): readonly FaultInForce[] =>
   history.status.faults.filter((fault) => concerned(fault).some((party) => party === '*' || names.includes(party)));
 
-/** A role's state. The full form adds for how long it has been dead or paused. */
+/** A role's state. The full form adds for how long it has been dead or paused, or whom it fences. */
 export function stateSpans(scene: Scene, role: RoleStatus): { readonly brief: Span; readonly full: Span } {
   const { history, nowMs } = scene;
   const { fence } = history.protocol.zkfc.controllers.get(role.id) ?? {};
-  if (fence !== undefined && role.state === 'running') {
-    const fencing = span(`◆ fencing ${fence.target}`, 'wait');
-    return { brief: fencing, full: fencing };
-  }
+  if (fence !== undefined && role.state === 'running')
+    return { brief: span('◆ fencing', 'wait'), full: span(`◆ fencing ${fence.target}`, 'wait') };
   const brief = stateSpan(scene, role);
   const interrupted = history.notes.get(role.id)?.interrupted;
   const hasAge = interrupted !== undefined && (role.state === 'dead' || role.state === 'paused');
