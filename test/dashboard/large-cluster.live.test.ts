@@ -43,14 +43,14 @@ test.each([
     await tmux.press('end');
     await tmux.shows(/>dn27 /);
     await tmux.press('home');
-    await tmux.shows(/>ns1\.nn1 /);
+    await tmux.shows(/>ns1\.nn1 |ns1:>nn\d ● ACTIVE/);
   },
   120_000,
 );
 
-test('a failure is reported even if its row is off the screen', async () => {
+test('a failure is named although not every role is on screen', async () => {
   await tmux.press('end', 'k', 'k', 'home');
-  await tmux.shows(/30 hosts +1 not answering: dn27 ─+ 1-\d+ of 41/);
+  await tmux.shows(/DataNodes 26\/27 up +dn27 ✕ dead .* \+\d+ more/);
 }, 120_000);
 
 test('the protocol views have a section for each nameservice', async () => {

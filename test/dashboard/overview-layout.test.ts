@@ -48,7 +48,15 @@ function startOf({ id, kind, nameNodeId }) {
   const events = {
     namenode: [{ type: 'HaStateChanged', from: 'INITIALIZING', to: isFirst ? 'ACTIVE' : 'STANDBY', txid: 1n }],
     zkfc: isFirst ? won : [],
-    zookeeper: [{ type: id === 'zk5' ? 'LeaderEstablished' : 'FollowingEstablished', epoch: 1n, zxid: 1n, leader: 5 }],
+    zookeeper: [
+      {
+        type: id === 'zk5' ? 'LeaderEstablished' : 'FollowingEstablished',
+        epoch: 1n,
+        zxid: 1n,
+        leader: 5,
+        supporters: [],
+      },
+    ],
   };
   return [{ type: 'RoleStarted' }, ...(events[kind] ?? [])].map((event) => ({ ...event, role: id }));
 }
@@ -97,9 +105,9 @@ test.for([
 });
 
 test('members whose states do not fit keep their names', () => {
-  const stopped = { type: 'RoleStopped', role: 'jn3', code: 1 };
+  const stopped = { type: 'RoleStopped', role: 'jn3', code: 1, reason: 'disk' };
   const launched = { type: 'RoleLaunched', role: 'lab', target: 'jn4', pid: 1 };
-  const scene = sceneOf(mapOf(1, 1), [killed('jn1'), paused('jn2'), stopped, launched, killed('jn5')]);
+  const scene = sceneOf(mapOf(4, 1), [killed('jn1'), paused('jn2'), stopped, launched, killed('jn5')]);
   expect(textOf(scene, 120, 24)).toMatch(
     /Journal +0\/5 up, no quorum +jn1 jn5 ✕ dead +jn2 ░ paused +jn3 ✕ aborted +jn4 starting/,
   );
