@@ -10,12 +10,13 @@ import { cell, lineWidth, span, textWidth, wrap, type Line, type Style } from '.
 /** An event is in the past, and red is for what is broken now. */
 const PAST_STYLES: Partial<Record<Style, Style>> = { bad: 'wait', wait: 'plain' };
 
-const MOST_ROLES_WIDTH = 20;
+/** Of the width of an event. */
+const MOST_ROLES_SHARE = 0.4;
 
 /** The time and the roles of each event, and its text. A longer name of roles pushes its own text to the right. */
 function eventParts(shown: readonly FeedItem[], width: number): readonly (readonly [start: Line, text: Line])[] {
   const names = shown.map(({ roles }) => rolesText(roles));
-  const rolesWidth = Math.min(Math.max(6, ...names.map(textWidth)), MOST_ROLES_WIDTH);
+  const rolesWidth = Math.min(Math.max(6, ...names.map(textWidth)), Math.floor(width * MOST_ROLES_SHARE));
   return shown.map(({ wallMs, text, style, count }, at) => {
     const name = names[at] ?? '';
     const time = span(`${clockText(wallMs).slice(0, width < 70 ? 8 : 12)} `, 'dim');

@@ -1,5 +1,4 @@
 /** A group of roles as a table, which also has their figures and hosts. Its height depends only on the topology. */
-import { cut } from '../protocol/layout.js';
 import type { Scene } from '../scene.js';
 import { cell, span, textWidth, type Line } from '../text.js';
 import type { HostNamer } from './host-names.js';
@@ -17,6 +16,7 @@ const ID_MARGIN = 2;
 const STATE_WIDTH = 16;
 const FIGURE_WIDTH = 12;
 const GAP = 2;
+const NO_NAME: HostNamer = () => '';
 
 const widest = (texts: readonly string[]): number => Math.max(0, ...texts.map(textWidth));
 const idWidthOf = (members: readonly Member[]): number => widest(members.map(({ role }) => role.id));
@@ -46,7 +46,16 @@ export function pairTable(
   }
   const draw = (selected: string | undefined): readonly Line[] => {
     const room = left(({ least, usual }) => Math.max(least, usual));
-    const nameOf = namers.find((each) => hostWidthOf(all, each) <= room) ?? namers.at(-1) ?? String;
+    const fitting = (some: readonly HostNamer[], most: number): HostNamer | undefined =>
+      some.find((each) => hostWidthOf(all, each) <= most);
+    // Like a figure, a host name is left out rather than cut.
+    const nameOf =
+      fitting(namers, room) ??
+      fitting(
+        namers.toReversed(),
+        left(({ least }) => least),
+      ) ??
+      NO_NAME;
     const spare = Math.min(Math.floor((room - hostWidthOf(all, nameOf)) / columns.length), FIGURE_WIDTH);
     return rows.map((row) => {
       const cells = columns.flatMap(({ kind, idWidth, least, usual }) => {
@@ -57,7 +66,7 @@ export function pairTable(
           : [cell('', cellWidth)];
         return [...line, span(' '.repeat(GAP))];
       });
-      return cut([...cells, span(nameOf(row[0]?.role.host ?? ''), 'dim')], width);
+      return [...cells, span(nameOf(row[0]?.role.host ?? ''), 'dim')];
     });
   };
   return { height: left(({ usual }) => usual) < 0 ? Infinity : rows.length, draw };
