@@ -95,7 +95,7 @@ function rehearse(seed, options, more = {}) {
     witness.arena = arena;
     const until = async (holds) => {
       for (let left = 600; !holds(); left--) {
-        expect(left, screen.text()).toBeGreaterThan(0);
+        if (left === 0) expect.unreachable(screen.text());
         await pass(500);
       }
     };

@@ -31,6 +31,8 @@ export function roleWordsOf(text, map) {
       if (groups.label) prefix = `${groups.label}.`;
       if (groups.word === undefined || index < stateEnd) continue;
       const id = [prefix + groups.word, groups.word].find((each) => ids.includes(each));
+      // A host can have the name of its NameNode.
+      if (words.has(id)) continue;
       if (id !== undefined) waiting.push(id);
       else if (waiting.length > 0) {
         const [state] = row.slice(index).split(/ {2}| ?[│>▼─]/);
