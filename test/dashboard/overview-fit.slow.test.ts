@@ -100,7 +100,7 @@ function rehearse(seed, options, more = {}) {
       }
     };
     const mapped = (id) => mappedRoles(arena.map).find((role) => role.id === id);
-    const active = () => mapped(witness.roles.find(({ id, state }) => state === 'active')?.id);
+    const active = () => mapped(witness.roles.find(({ state }) => state === 'active')?.id);
     const locks = (lock, breadcrumb) => `lock ${lock}, breadcrumb ${breadcrumb}`;
     const stage = (name, ...stated) => {
       judge(witness, ...stated);

@@ -4,7 +4,7 @@ import { isStopped } from '../history/service.js';
 import { INDENT } from '../protocol/layout.js';
 import { localId, rolesOfKind } from '../protocol/roles.js';
 import type { Scene } from '../scene.js';
-import { fit, span, textWidth, type Line, type Span } from '../text.js';
+import { fit as fitTo, span, textWidth, type Line, type Span } from '../text.js';
 
 export interface Locks {
   /** One for each nameservice that has ZKFCs. */
@@ -50,7 +50,7 @@ export function locksOf(scene: Scene, width: number): Locks {
     span(' '.repeat(INDENT)),
     ...parts
       .slice(row * across, (row + 1) * across)
-      .flatMap(({ line }, at, all) => (at === all.length - 1 ? line : fit(line, column))),
+      .flatMap(({ line }, at, all) => (at === all.length - 1 ? line : fitTo(line, column))),
   ]);
   return { parts, rows };
 }

@@ -8,7 +8,7 @@ import { isStopped } from '../history/service.js';
 import { partnerOf, rolesOfKind } from '../protocol/roles.js';
 import { assessmentOf } from '../readiness.js';
 import type { Scene } from '../scene.js';
-import { cell, fit, lineWidth, span, type Line, type Span } from '../text.js';
+import { cell, fit as fitTo, lineWidth, span, type Line, type Span } from '../text.js';
 import { faultsOn, stateSpans } from './roles.js';
 
 export interface Member {
@@ -89,6 +89,6 @@ export function groupsOf(scene: Scene): readonly Group[] {
     return [{ kind: needOf ? 'quorum' : 'other', label, members: roles.map((role) => memberOf(scene, role)) }];
   });
   const labelWidth = Math.max(...others.map(({ label }) => lineWidth(label))) + 1;
-  const aligned = others.map((group) => ({ ...group, label: fit(group.label, labelWidth) }));
+  const aligned = others.map((group) => ({ ...group, label: fitTo(group.label, labelWidth) }));
   return [...serviceGroups(scene), ...aligned].filter(({ members }) => members.length > 0);
 }

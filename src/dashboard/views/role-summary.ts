@@ -13,7 +13,7 @@ import { GAP } from './panel-items.js';
 import { groupsOf, type Group, type Member } from './role-groups.js';
 import { hiddenTroubles, listed, listHeight, roleList } from './role-list.js';
 import { memberTable, pairTable, type RoleTable } from './role-table.js';
-import type { RolesBlock } from './roles.js';
+import type { DrawnRoles, RolesBlock } from './roles.js';
 
 /** A Section is a group with the heights of its two forms. */
 interface Section {
@@ -131,7 +131,7 @@ export function roleSummary(
     claim: { share, fills: planOf(urgent, lockRows, share).height, needs },
     drawn: [],
     leftOver: [],
-    draw(height) {
+    draw(height): DrawnRoles {
       const plan = planOf(urgent, lockRows, Math.max(height, 1));
       const linesOf = (section: Section): readonly Line[] => {
         const [{ label, members }, rows] = [section.group, plan.rows.get(section)];
