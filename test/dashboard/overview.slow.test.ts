@@ -30,7 +30,7 @@ function landmarksOf(rows) {
   ];
 }
 
-/** Whether a title can have moved because the summary, a main lane or a full panel borrows rows in one of the frames. */
+/** Whether a title has moved because the summary, a main lane or a full panel borrows rows in one of the frames. */
 function borrows(rows, before, nameNodes) {
   const [[, panel, timeline, , axis], [, formerPanel, formerTimeline]] = [landmarksOf(rows), before];
   const lanes = [timeline, formerTimeline].map((title) => axis - title - 1);

@@ -1,4 +1,4 @@
-/** The overview: roles, the failover panel, the timeline and the events. Each keeps its rows unless another is cut off. */
+/** The overview: roles, the failover panel, the timeline and the events. Each has its share of the rows. */
 import { indented, INDENT, rule } from '../protocol/layout.js';
 import { rolesOfKind } from '../protocol/roles.js';
 import { bodyHeight, type DashboardState } from '../state.js';

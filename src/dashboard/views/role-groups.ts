@@ -3,7 +3,6 @@ import type { RoleStatus } from '../../cluster/status.js';
 import { servicesOf } from '../../observe/cluster-state.js';
 import type { Assessment } from '../../readiness/assess.js';
 import type { Need } from '../../readiness/problem.js';
-import { answerOf } from '../../takeover/tree.js';
 import { isStopped } from '../history/service.js';
 import { partnerOf, rolesOfKind } from '../protocol/roles.js';
 import { assessmentOf } from '../readiness.js';
@@ -42,11 +41,11 @@ function quorumSpan({ history, replay }: Scene, needOf: (assessment: Assessment)
   const unknown = span('quorum unknown', 'wait');
   if (replay?.incident !== undefined || isStopped(history)) return unknown;
   const { services } = assessmentOf(history);
-  const answering = (answer: string): readonly string[] =>
-    services.filter((each) => answerOf(needOf(each)) === answer).map(({ cluster }) => cluster.map.nameservice);
-  const lost = answering('no');
+  const at = (level: Need['level']): readonly string[] =>
+    services.filter((each) => needOf(each).level === level).map(({ cluster }) => cluster.map.nameservice);
+  const lost = at('failed');
   if (lost.length > 0) return span(`no quorum${lost.length < services.length ? ` in ${lost.join(', ')}` : ''}`, 'wait');
-  return answering('maybe').length > 0 ? unknown : span('quorum', 'good');
+  return at('unknown').length > 0 ? unknown : span('quorum', 'good');
 }
 
 function memberOf(scene: Scene, role: RoleStatus, prefix = ''): Member {

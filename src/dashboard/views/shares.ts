@@ -41,7 +41,7 @@ export interface Claim {
   readonly needs: number;
 }
 
-/** Each region has its share, except that one which is cut off borrows blank rows. Earlier ones borrow and lend first. */
+/** Each region has its share, and one that is cut off borrows blank rows. Earlier ones borrow and lend first. */
 export function rowsOf<Name extends string>(claims: Readonly<Record<Name, Claim>>): Record<Name, number> {
   const regions = Object.entries<Claim>(claims).map(([name, claim]) => ({ name, ...claim, rows: claim.share }));
   for (const borrower of regions)
