@@ -1,8 +1,8 @@
 #!/bin/sh
 # Kills the active NameNode under load and reports the outage and the phases of the failover. Starts the lab first if
 # it is not running. The options are those of `halab kill-active` (--rounds N, --target active|zkfc|zk-leader|jn|host,
-# --with COMMAND, --on HOST, --verbose, --json, --name NAME, --dir DIR). Exits with 0 only if service resumed, no
-# acknowledged write was lost, and no two NameNodes were writable at once.
+# --max-outage DURATION, --with COMMAND, --on HOST, --verbose, --json, --name NAME, --dir DIR). Exits with 0 only if
+# service resumed (within --max-outage), no acknowledged write was lost, and no two NameNodes were writable at once.
 here=$(dirname -- "$(command -p readlink -f -- "$0" 2>/dev/null || echo "$0")")
 
 # `halab up` with those of the options that say which lab, blanks and all: each is moved behind the others, the rest

@@ -11,6 +11,7 @@ import { userName } from '../cluster/plan/surroundings.js';
 import { labCommand } from '../cluster/state/lab-command.js';
 import { runsDir } from '../cluster/state/state-dir.js';
 import { inTurn } from '../cluster/take-turns.js';
+import { timeWord } from '../drill/file/words.js';
 import { runKillRounds, type Rounds, type RoundsRequest } from '../drill/kill-active/rounds.js';
 import { leftOutWarning, refreshPaths } from '../cluster/paths/report.js';
 import { openRecording } from '../recorder/recording.js';
@@ -18,7 +19,10 @@ import { findCrlf } from './line-ends.js';
 import { replacedInLab } from '../cluster/replaced-by-profile.js';
 
 export interface KillActiveOptions
-  extends Pick<RoundsRequest, 'target' | 'command' | 'rounds' | 'limitMs' | 'say' | 'signal' | 'onInterrupted'> {
+  extends Pick<
+    RoundsRequest,
+    'target' | 'command' | 'rounds' | 'limitMs' | 'maxOutageMs' | 'say' | 'signal' | 'onInterrupted'
+  > {
   /** Required in a federated lab. */
   readonly ns: string | undefined;
   readonly onRecording: (id: string) => void;
@@ -31,7 +35,7 @@ export function killActiveIn(lab: Lab, options: KillActiveOptions): Promise<Roun
 }
 
 async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOptions): Promise<Rounds> {
-  const { target, command, say } = options;
+  const { target, command, maxOutageMs, say } = options;
   const { nameservice, source } = labSeenBy(lab, ns).plan;
   if (command !== undefined) {
     await refreshPaths(lab);
@@ -48,6 +52,7 @@ async function runRounds(lab: Lab, { ns, onRecording, ...options }: KillActiveOp
     target !== 'active' && `--target ${target}`,
     command && `--with ${shellWord(shownFenceCommand(command.line))}`,
     command && command.on !== 'active' && `--on ${shellWord(command.on)}`,
+    maxOutageMs !== undefined && `--max-outage ${timeWord(maxOutageMs)}`,
     ns !== undefined && `--ns ${shellWord(ns)}`,
   ];
   return runKillRounds(arena, {

@@ -8,14 +8,17 @@ import { roundsJson } from '../drill/kill-active/text.js';
 import { checkChoice, wholeNumber } from './arguments.js';
 import { millisecondsOf } from './faults.js';
 import { killActiveIn } from './kill-active.js';
-import type { KillActiveOptions } from './types.js';
+import type { Duration, KillActiveOptions } from './types.js';
+
+function limitOf(duration: Duration | undefined, option: string): number | undefined {
+  if (duration === undefined) return undefined;
+  const ms = Math.ceil(millisecondsOf(duration, option));
+  if (ms > 0 && Number.isFinite(ms)) return ms;
+  throw new LabError('USAGE', `${option} ${duration}: expected a duration above zero`);
+}
 
 export async function killActive(lab: Lab, options: KillActiveOptions): Promise<KillActiveResult> {
   const target = checkChoice('target', options.target ?? 'active', Object.keys(TARGETS) as KillTarget[]);
-  const timeout = options.timeout ?? undefined;
-  const limitMs = timeout === undefined ? undefined : Math.ceil(millisecondsOf(timeout, 'timeout'));
-  if (limitMs !== undefined && limitMs <= 0)
-    throw new LabError('USAGE', `timeout ${options.timeout}: expected a duration above zero`);
   const outcome = await killActiveIn(lab, {
     target,
     command: killCommandOf(
@@ -23,7 +26,8 @@ export async function killActive(lab: Lab, options: KillActiveOptions): Promise<
       (name) => `"${name}"`,
     ),
     rounds: wholeNumber('rounds', options.rounds ?? 1, 1, 'runs'),
-    limitMs,
+    limitMs: limitOf(options.timeout ?? undefined, 'timeout'),
+    maxOutageMs: limitOf(options.maxOutage ?? undefined, 'maxOutage'),
     ns: options.nameservice,
     signal: options.signal,
     say: options.onProgress ?? (() => {}),

@@ -140,6 +140,7 @@ export const LAB_METHODS: Readonly<Record<LabMethod | 'events', Signature>> = {
       with: text,
       on: text,
       rounds: count,
+      maxOutage: duration,
       onProgress: callback,
     }),
   },

@@ -150,6 +150,8 @@ export interface KillActiveOptions {
   readonly rounds?: number | undefined;
   /** For becoming ready, for the command, and for a failover. Default: two minutes each, more with long timers. */
   readonly timeout?: Duration | undefined;
+  /** A round fails if its outage is longer. The remaining rounds still run. */
+  readonly maxOutage?: Duration | undefined;
   /** Required in a federated lab. */
   readonly nameservice?: string | undefined;
   /** After an abort, the lab is restored before the call rejects. */

@@ -37,7 +37,7 @@ export interface Cluster {
   /** Finds the errors in a live lab's files that the lab does not reproduce. */
   reviewFiles?(): Promise<FileReview>;
   killActive(
-    options: Pick<RoundsRequest, 'target' | 'command' | 'rounds' | 'limitMs' | 'onInterrupted'>,
+    options: Pick<RoundsRequest, 'target' | 'command' | 'rounds' | 'limitMs' | 'maxOutageMs' | 'onInterrupted'>,
   ): Promise<Rounds>;
   close(): Promise<void>;
 }

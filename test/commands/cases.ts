@@ -50,8 +50,8 @@ export const CASES: Readonly<Record<string, Case>> = {
   restart: { good: 'dn1', bad: [''] },
   expire: { before: [READY], good: 'standby-zkfc', bad: ['dn1'] },
   'kill-active': {
-    good: '--target jn',
-    bad: ['--target all', '--rounds 0', '--timeout 0'],
+    good: '--target jn --max-outage 1m',
+    bad: ['--target all', '--rounds 0', '--timeout 0', '--max-outage 0s', '--max-outage 30'],
     same: { text: /PASSED/g, fields: ['target', 'passed'] },
   },
   'disk drop-segment': { before: [ROLL, ROLL], good: 'jn3', bad: ['zk1'] },

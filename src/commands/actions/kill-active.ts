@@ -16,6 +16,7 @@ export interface KillOptions extends SharedOptions {
   readonly on?: string;
   readonly rounds: string;
   readonly timeout?: string;
+  readonly maxOutage?: string;
   /** Of several nameservices, the one whose takeover is measured. */
   readonly ns?: string;
   readonly scripts?: ScriptMode;
@@ -30,6 +31,8 @@ export async function killActive(context: CommandContext, options: KillOptions):
     throw new LabError('USAGE', `--rounds ${options.rounds}: expected a whole number of at least 1`);
   checkOptionLimit('runs', rounds, `--rounds ${options.rounds}`);
   const limitMs = options.timeout === undefined ? undefined : timeLimitMs(options.timeout, '--timeout', 's');
+  const maxOutageMs =
+    options.maxOutage === undefined ? undefined : Math.ceil(timeLimitMs(options.maxOutage, '--max-outage', 's'));
   const command = killCommandOf(options, (name) => `--${name}`);
   const cluster = await context.open(options, { nameservice: ns });
   if (command !== undefined && cluster.arena.kind === 'sim')
@@ -47,7 +50,7 @@ export async function killActive(context: CommandContext, options: KillOptions):
     else context.printPage(roundsText(outcome, context.style(), verbose));
     if (!json && review?.line !== undefined) context.print(review.line);
   };
-  const outcome = await cluster.killActive({ target, command, rounds, limitMs, onInterrupted: print });
+  const outcome = await cluster.killActive({ target, command, rounds, limitMs, maxOutageMs, onInterrupted: print });
   print(outcome);
   if (outcome.error !== undefined) throw outcome.error;
   return outcome.passed ? Exit.OK : Exit.FAILED;

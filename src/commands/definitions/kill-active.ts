@@ -23,6 +23,7 @@ export function addKillActiveCommand(halab: HalabCommand): void {
     .confinementOptions()
     .option('--verbose', 'Also print the explanation and the steps')
     .option('--rounds <n>', 'Number of rounds', '1')
+    .option('--max-outage <duration>', 'Fail, and exit with 1, if the outage of any round is longer')
     .option(
       '--timeout <seconds>',
       'Time limit for becoming ready, for --with, and for a failover (default: 120, more with long timers)',
@@ -33,6 +34,7 @@ export function addKillActiveCommand(halab: HalabCommand): void {
     .labOptions()
     .example('halab kill-active', 'Time one failover')
     .example('halab kill-active --target zkfc --rounds 3', "Kill the active NameNode's ZKFC, three times")
+    .example('halab kill-active --max-outage 30s', 'Fail a CI job if the failover has become slower')
     .example('halab kill-active --with ./kill.sh', 'Test your own script')
     .acts(async () => (await import('../actions/kill-active.js')).killActive);
 }

@@ -30,6 +30,10 @@ export interface RoundResult extends StubGaps {
   /** Descriptions of the invariant violations. */
   readonly conflicts: readonly string[];
   readonly passed: boolean;
+  /** The budget, if one was specified. */
+  readonly maxOutageMs?: number;
+  /** With a budget: false if an outage was longer, did not end or was not measured. */
+  readonly withinMaxOutage?: boolean;
   readonly outageOpen: boolean;
   readonly zooKeeperOutageOpen: boolean;
   readonly hdfsAcknowledged: number;
@@ -54,7 +58,7 @@ export interface RoundsSummary extends StubGaps, ReplacedKeys {
   readonly outageMs: Spread | null;
   readonly zooKeeperOutageMs: Spread | null;
   readonly rounds: readonly RoundResult[];
-  /** Why the last round failed, or why the next one could not begin. */
+  /** Why the last round failed, why the next one could not begin, or else which outages exceeded the budget. */
   readonly error: string | undefined;
   readonly warnings?: readonly string[];
 }

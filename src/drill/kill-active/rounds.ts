@@ -12,6 +12,7 @@ import type { Drill } from '../file/drill.js';
 import { runDrill, type RunDrillOptions } from '../runner/run.js';
 import { pause } from '../runner/story.js';
 import { metaOf } from '../runner/words.js';
+import { budgetError, isOfBudget, isWithinBudget, withBudget } from './budget.js';
 import { commandAction, commandDrill, hostFor, type KillCommand } from './command-plan.js';
 import { CommandSupervisor } from './command-supervisor.js';
 import { killDrill, TARGETS, type RoundPlan } from './plan.js';
@@ -28,6 +29,8 @@ export interface RoundsOptions
     SupervisorOptions,
     Pick<RunMeta, 'profile' | 'replacedByProfile' | 'source' | 'repeat'> {
   readonly rounds: number;
+  /** A longer outage fails its round, and the next round still runs. */
+  readonly maxOutageMs?: number | undefined;
   readonly lossCauseOf?: RunDrillOptions['lossCauseOf'];
   /** Runs in place of the kill. `target` is then `active`. */
   readonly command?: KillCommand | undefined;
@@ -36,7 +39,7 @@ export interface RoundsOptions
   readonly openRecording?: (meta: RunMeta) => Promise<Recording | undefined>;
 }
 
-/** Without `limitMs`, the limit follows the cluster's timers. */
+/** Without `limitMs`, the limit follows the cluster's timers, and is at least `maxOutageMs`. */
 export type RoundsRequest = Omit<RoundsOptions, 'limitMs'> & { readonly limitMs?: number | undefined };
 
 export interface Round {
@@ -51,7 +54,7 @@ export interface Round {
 export interface Rounds {
   readonly passed: boolean;
   readonly rounds: readonly Round[];
-  /** Why the last round failed, or why the next one could not begin. */
+  /** Why the last round failed, why the next one could not begin, or else which outages exceeded the budget. */
   readonly error: LabError | undefined;
 }
 
@@ -66,7 +69,10 @@ const DEFAULT_LIMIT_MS = 120_000;
  */
 export async function runKillRounds(arena: Arena, request: RoundsRequest): Promise<Rounds> {
   if (mappedRoles(arena.map).filter(({ kind }) => kind === 'namenode').length < 2) throw withoutHa();
-  const { limitMs = DEFAULT_LIMIT_MS + timerAllowanceMs(await arena.configuration(), 'production') } = request;
+  const { maxOutageMs } = request;
+  const limitMs =
+    request.limitMs ??
+    Math.max(DEFAULT_LIMIT_MS + timerAllowanceMs(await arena.configuration(), 'production'), maxOutageMs ?? 0);
   const options = { ...request, limitMs };
   const { signal, rounds: count } = options;
   const { random } = arena.client('client-check');
@@ -102,7 +108,9 @@ export async function runKillRounds(arena: Arena, request: RoundsRequest): Promi
     }
     throwIfAborted();
   }
-  return { passed: error === undefined && rounds.every(({ result }) => result.passed), rounds, error };
+  const results = rounds.map(({ result }) => result);
+  error ??= budgetError(results, maxOutageMs);
+  return { passed: error === undefined && results.every(({ passed }) => passed), rounds, error };
 }
 
 const remedyOf = ({ commandLine }: RoundsOptions): string =>
@@ -110,7 +118,7 @@ const remedyOf = ({ commandLine }: RoundsOptions): string =>
 
 async function prepare(arena: Arena, plan: RoundPlan, options: RoundsOptions): Promise<[Drill, KillSupervisor]> {
   const { limitMs, profile } = options;
-  const ordinary = killDrill(arena.map, plan, limitMs, profile);
+  const ordinary = withBudget(killDrill(arena.map, plan, limitMs, profile), options.maxOutageMs);
   if (options.command === undefined) return [ordinary, new RoundSupervisor(arena, plan, options)];
   const command = { ...options.command, on: await hostFor(arena, options.command.on) };
   const supervisor = new CommandSupervisor(arena, plan, command, { ...options, remedy: remedyOf(options) });
@@ -124,7 +132,7 @@ async function runRound(
   options: RoundsOptions,
   place: Omit<RoundPlace, 'from'> | undefined,
 ): Promise<Round> {
-  const { source, repeat, user, say, lossCauseOf } = options;
+  const { source, repeat, user, say, lossCauseOf, maxOutageMs } = options;
   const plan = await makePlan();
   const [drill, supervisor] = await prepare(arena, plan, options);
   const path = `/halab-kill-active-${arena.clock.wallMs().toString(36)}`;
@@ -174,12 +182,15 @@ async function runRound(
     throw refusal ?? new LabError('NOT_READY', `nothing was killed: ${run.error}`, { remedy: remedyOf(options) });
   return {
     run: { ...run, client },
-    result: resultOf(run, client, plan, supervisor),
+    result: {
+      ...resultOf(run, client, plan, supervisor),
+      ...(maxOutageMs !== undefined && { maxOutageMs, withinMaxOutage: isWithinBudget(drill, run) }),
+    },
     warnings: (plan.before.clientProblems ?? []).map(
       ({ nameservice, summary }) =>
         `clients with these files cannot connect to ${nameservice}: ${summary}. This test's writer does not use them.`,
     ),
-    error: errorOf(run, supervisor, options),
+    error: errorOf(drill, run, supervisor, options),
   };
 }
 
@@ -213,7 +224,12 @@ function resultOf(run: RunResult, client: ClientView, plan: RoundPlan, superviso
   };
 }
 
-function errorOf(run: RunResult, supervisor: KillSupervisor, options: RoundsOptions): LabError | undefined {
+function errorOf(
+  drill: Drill,
+  run: RunResult,
+  supervisor: KillSupervisor,
+  options: RoundsOptions,
+): LabError | undefined {
   const { target, limitMs } = options;
   if (run.error === undefined && supervisor.error !== undefined) return supervisor.error;
   const broken = run.error ?? run.steps.find(({ error }) => error !== undefined)?.error;
@@ -223,7 +239,7 @@ function errorOf(run: RunResult, supervisor: KillSupervisor, options: RoundsOpti
     return new LabError('NO_TAKEOVER', `${which} acknowledged a write within ${durationText(limitMs)}`, {
       remedy: remedyOf(options),
     });
-  const failed = run.expectations.find(({ held }) => !held);
+  const failed = run.expectations.find((each) => !each.held && !isOfBudget(drill, each));
   return (
     failed && new LabError('NOT_READY', `expected that ${failed.text}: ${failed.detail}`, { remedy: remedyOf(options) })
   );

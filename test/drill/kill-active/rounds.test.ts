@@ -56,6 +56,58 @@ function atKill({ arena }: SmallCluster, action: () => unknown) {
 
 const NOTHING_LOST = { passed: true, readBack: true, missing: [], conflicts: [], outageOpen: false };
 
+describe('a budget for the outage', () => {
+  const slowFence = { settings: { 'dfs.ha.fencing.methods': 'shell(sleep 2)' } };
+
+  test('passes an outage of exactly its length, and fails a longer one', async () => {
+    const under = (maxOutageMs?: number) => inSmallCluster(slowFence, (it) => killActive(it, { maxOutageMs }));
+    const [unbounded] = (await under()).results;
+    expect(unbounded).not.toHaveProperty('withinMaxOutage');
+    const lengthMs = Math.ceil(unbounded.outageMs);
+    expect(await under(lengthMs)).toMatchObject({ passed: true, results: [{ withinMaxOutage: true }] });
+    expect(await under(lengthMs - 1)).toMatchObject({ passed: false, results: [{ withinMaxOutage: false }] });
+  });
+
+  test('judges every round, and names the one that exceeded it', () =>
+    inSmallCluster({}, async (cluster) => {
+      atKill(cluster, () => cluster.arena.inflict({ type: 'hold', state: 'safe-mode', on: ['nn2'] }, { forMs: 2000 }));
+      const seen = await killActive(cluster, { rounds: 2, maxOutageMs: 1500 });
+      expect(seen.passed).toBe(false);
+      expect(roundsJson(seen)).toMatchObject({
+        passed: 1,
+        failed: 1,
+        error: expect.stringMatching(/^the outage exceeded the budget of 1.5 s: 2[.\d]* s in round 1$/),
+        rounds: [
+          { passed: false, maxOutageMs: 1500, withinMaxOutage: false },
+          { passed: true, maxOutageMs: 1500, withinMaxOutage: true },
+        ],
+      });
+      expect(seen.text).toMatch(/^FAILED/);
+      expect(seen.text).toMatch(/failed +the longest .*at most 1.5 s .*: 2[.\d]* s \(the budget of\s+--max-outage\)/s);
+      await expectRestored(cluster);
+    }));
+
+  test('is not met by an outage that has not ended', () =>
+    inSmallCluster({}, async (cluster) => {
+      atKill(cluster, () => cluster.arena.inflict({ type: 'hold', state: 'safe-mode', on: ['nn2'] }));
+      const seen = await killActive(cluster, { limitMs: 1000, maxOutageMs: 3_600_000 });
+      expect(seen).toMatchObject({ passed: false, results: [{ outageOpen: true, withinMaxOutage: false }] });
+    }));
+
+  test('extends the default time limit', () =>
+    inSmallCluster({}, async (cluster) => {
+      const { progress } = await killActive(cluster, { limitMs: undefined, maxOutageMs: 600_000 });
+      expect(progress).toContain('waiting up to 10 min for a new active to acknowledge a write');
+    }));
+
+  test("covers ZooKeeper's outage if its leader is the target", () =>
+    inSmallCluster({ quorum: 3 }, async (cluster) => {
+      const seen = await killActive(cluster, { target: 'zk-leader', maxOutageMs: 200 });
+      expect(seen.results[0].outageMs).toBeLessThan(200);
+      expect(seen.error?.message).toMatch(/^the outage exceeded the budget of 200 ms: [.\d]+ m?s of ZooKeeper$/);
+    }));
+});
+
 describe('a round that passes', () => {
   test.each([
     { target: 'active', killed: ['nn1'], outageMs: [0, 500] },
