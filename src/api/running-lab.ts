@@ -1,6 +1,7 @@
 /** The object that `startLab` returns. */
 import { actOn, changedIds, restartOn, type Verb } from '../arena/actions.js';
 import { openLiveArena } from '../arena/live.js';
+import { expireSessions } from '../arena/sessions.js';
 import { assert, LabError } from '../base/errors.js';
 import { damageText, type OnDamage } from '../base/file-damage.js';
 import { openLab } from '../cluster/lab.js';
@@ -20,10 +21,7 @@ import { diskFaults, hold, inject, millisecondsOf, namesOf, netFaults, staleKeyt
 import type { PrivateLab } from './private-lab.js';
 import { DISK_METHODS, LAB_METHODS, NET_METHODS, type LabMethod } from './signatures.js';
 import type { Environment, FailoverOptions, RunningLab, Target, WaitOptions } from './types.js';
-import { timerAllowanceMs } from '../config/timer-allowance.js';
-
-/** For the timers of the fast profile. */
-const WAIT_MS = 60_000;
+import { writableLimitMs } from '../config/timer-allowance.js';
 
 /** A test must not pass, or wait, on what is left of a file. */
 const onDamage: OnDamage = (damage) => {
@@ -46,7 +44,7 @@ export function runningLab(owned: PrivateLab, { env, warnings, gaps, signal }: F
   // As saved by the start, with its time.
   const lab: Lab = openLab({ dir: owned.lab.dir, name: undefined, env: owned.lab.env });
   const arena = openLiveArena(lab);
-  const waitMs = WAIT_MS + timerAllowanceMs(owned.described.cluster.conf, 'fast');
+  const waitMs = writableLimitMs(owned.described.cluster.conf);
   const stopped = new AbortController();
   const orStopped = (other: AbortSignal | undefined): AbortSignal =>
     other === undefined ? stopped.signal : AbortSignal.any([stopped.signal, other]);
@@ -138,11 +136,7 @@ export function runningLab(owned: PrivateLab, { env, warnings, gaps, signal }: F
       changedIds((await restartOn(arena, namesOf(target), releases, stopped.signal)).affected),
     hold: (state, options) => hold(arena, state, options),
     staleKeytab: (target, options) => staleKeytab(arena, target, options),
-    expire: async (target) => {
-      const roles = await arena.resolve(namesOf(target));
-      for (const role of roles) await arena.expireSession(role);
-      return roles.map(({ id }) => id);
-    },
+    expire: async (target) => (await expireSessions(arena, namesOf([target].flat().map(String)))).map(({ id }) => id),
     stepClock: (target, byMs, options) => stepClock(arena, target, byMs, options),
     inject: (fault, options) => inject(arena, fault, options),
     heal: async (...faults) => {

@@ -21,6 +21,10 @@ const ports = listOf('an array of numbers', number);
 const count = anyOf('a number', number, text);
 const duration = anyOf("milliseconds, or a string such as '20s'", number, text);
 const target = anyOf("a name such as 'nn1', or an array of names", text, texts);
+/** A number would lose digits of a session id. */
+const session = typeOf("a name such as 'zkfc1', or a session id as a string or bigint", (value) =>
+  ['string', 'bigint'].includes(typeof value),
+);
 const env = typeOf('an object of environment variables', isRecord);
 const signal = typeOf('an AbortSignal', (value) => isRecord(value) && typeof value.aborted === 'boolean');
 const setting = anyOf('', text, number, flag);
@@ -155,7 +159,7 @@ export const LAB_METHODS: Readonly<Record<LabMethod | 'events', Signature>> = {
   start: { target },
   restart: { target, options: optionsOf<Api.RestartOptions>({ hadoop: text, zookeeper: text }) },
   hold: { state: text, options: optionsOf<Api.FaultOptions & { target: unknown }>({ ...timed, target }) },
-  expire: { target },
+  expire: { target: anyOf(`${session.expected}, or an array of these`, session, listOf('', session)) },
   staleKeytab: { target, options: faultOptions },
   stepClock: { target, byMs: number, options: faultOptions },
   inject: { fault, options: faultOptions },

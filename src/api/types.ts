@@ -78,7 +78,7 @@ export interface FromOptions extends FaultOptions {
   readonly from?: Target | undefined;
 }
 
-/** The commands of `halab net`. Third-party clients meet cuts and refusals from `*`, but no delay, loss or limit. */
+/** The commands of `halab net`. The target `client` is every program outside the lab's hosts, such as your test. */
 export interface NetFaults {
   /** Drop all traffic between `a` and `b`, without resets. */
   cut(a: Target, b: Target, options?: LinkOptions): Promise<FaultInForce>;
@@ -221,13 +221,16 @@ export interface RunningLab extends RehearsalGaps, AsyncDisposable {
   hold(state: HeldState, options?: FaultOptions & { readonly target?: Target | undefined }): Promise<FaultInForce>;
   /** With `kerberos`: rotates the daemons' key, and withholds it from these roles' keytabs until the fault ends. */
   staleKeytab(target: Target, options?: FaultOptions): Promise<FaultInForce>;
-  /** Expire the ZooKeeper session of ZKFCs. */
-  expire(target: Target): Promise<readonly string[]>;
+  /**
+   * Expire the ZooKeeper sessions of ZKFCs, of every `client`, or with these ids: bigints, or hexadecimal or decimal
+   * text. Resolves with the ids of the ZKFCs, and those of the other sessions in hexadecimal.
+   */
+  expire(target: string | bigint | readonly (string | bigint)[]): Promise<readonly string[]>;
   readonly net: NetFaults;
   readonly disk: DiskFaults;
   /** Move the wall clock by a positive or negative number of milliseconds. */
   stepClock(target: Target, byMs: number, options?: FaultOptions): Promise<FaultInForce>;
-  /** Inject a fault given as data. Its parties are process ids, host names or `*`. */
+  /** Inject a fault given as data. Its parties are process ids, host names, `client` or `*`. */
   inject(fault: Fault, options?: FaultOptions): Promise<FaultInForce>;
   /** End these faults. Without arguments: end all faults, resume paused processes and start killed ones. */
   heal(...faults: readonly (FaultInForce | string)[]): Promise<void>;

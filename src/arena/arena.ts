@@ -96,6 +96,14 @@ export interface Healed {
   readonly started: readonly string[];
 }
 
+export interface ZooKeeperSession {
+  readonly id: bigint;
+  /** The ZKFC that opened it, also if its process has ended since. */
+  readonly role: string | undefined;
+  /** The address of its client, while that is connected. */
+  readonly from: string | undefined;
+}
+
 export interface Arena {
   readonly kind: 'live' | 'sim';
   readonly map: ClusterMap;
@@ -120,7 +128,7 @@ export interface Arena {
    * `zk:minority`, `zk:majority`. Rejects LabError `UNKNOWN_TARGET`, `NO_SUCH_ROLE_NOW`.
    */
   resolve(targets: readonly string[]): Promise<readonly MappedRole[]>;
-  /** As `resolve`, for the parties of a fault: a host stays a host (`active-host` too), `*` stays `*`. */
+  /** As `resolve`, for the parties of a fault: a host (`active-host` too), `client` and `*` stay as they are. */
   parties(targets: readonly string[]): Promise<readonly Party[]>;
 
   start(roles: readonly MappedRole[]): Promise<readonly Affected[]>;
@@ -147,6 +155,10 @@ export interface Arena {
   heal(ids?: readonly string[]): Promise<Healed>;
   /** Ends the ZooKeeper session that this ZKFC (or client of the ensemble) has now, as the ensemble would. */
   expireSession(role: MappedRole): Promise<void>;
+  /** Ends any ZooKeeper session. Resolves with false if it was not open. Rejects LabError `NO_ANSWER`. */
+  expireSessionById(id: bigint): Promise<boolean>;
+  /** The open ZooKeeper sessions. Rejects LabError `NO_ANSWER`, `UNSUPPORTED`. */
+  sessions(): Promise<readonly ZooKeeperSession[]>;
   /** Removes the data of a role that is not running. Rejects `ALREADY_RUNNING`. These three resolve with the paths. */
   wipe(role: MappedRole): Promise<readonly string[]>;
   /** Damages the newest file of data that a role keeps, of a NameNode its newest image; it may be running. */

@@ -21,6 +21,7 @@ import type { Affected, Arena, ArenaListener, CommandResult, Healed, OnOutput } 
 import { checkHasSession, expireSession, serversOf } from '../cluster/expire-session.js';
 import { drive, type DriveOptions } from './sim-drive.js';
 import { copyAll, damage, dropNewestSegment, removeAll } from './sim-disk.js';
+import { inspectSim } from './sim-inspector.js';
 import { createSimLab, PROGRAM, type SetUp, type SimLab, type SimLabOptions } from './sim-lab.js';
 import { SimMachines } from './sim-machines.js';
 import type { SimProber } from './sim-prober.js';
@@ -303,6 +304,23 @@ class Simulated implements SimArena {
         remedy: 'A ZKFC has a session only while it is running and its NameNode is healthy.',
       });
     await expireSession(this.client('arena'), serversOf(this.map), session, EXPIRE_LIMIT_MS);
+  }
+
+  expireSessionById(id: bigint): Promise<boolean> {
+    return expireSession(this.client('arena'), serversOf(this.map, id), id, EXPIRE_LIMIT_MS);
+  }
+
+  async sessions(): ReturnType<Arena['sessions']> {
+    const { sessions = [] } = inspectSim(this.lab, 'zookeeper');
+    if ('problem' in sessions) throw new LabError('NO_ANSWER', sessions.problem);
+    const owned = [...this.lab.sessions, ...this.lab.abandonedSessions];
+    return sessions
+      .filter(({ isOwn }) => !isOwn)
+      .map(({ id, connection }) => ({
+        id,
+        role: owned.find(([, session]) => session === id)?.[0],
+        from: connection?.client.replace(/:\d+$/, ''),
+      }));
   }
 
   async wipe(role: MappedRole): Promise<readonly string[]> {

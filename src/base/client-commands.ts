@@ -17,7 +17,10 @@ export const CLIENT_COMMANDS: readonly string[] = [
   'storagepolicies',
 ];
 
-/** The value of a drill's `on` that runs a command as an outside client. A host of this name takes precedence. */
+/**
+ * The word for the programs outside the hosts: as a target, and as the value of a drill's `on` that runs a command
+ * there. A host of this name takes precedence for `on`, and is included in the target of a network fault.
+ */
 export const OUTSIDE = 'client';
 
 export const isClientCommand = ([program, command = '']: readonly string[]): boolean =>

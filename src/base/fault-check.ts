@@ -1,15 +1,13 @@
 /** Refuses faults that cannot be applied, in a live lab and in the simulator alike. */
+import { OUTSIDE } from './client-commands.js';
 import { mappedRoles, type ClusterMap } from './cluster-map.js';
 import { LabError } from './errors.js';
 import type { Objection } from './fault-kinds/kind.js';
 import { kindOf } from './fault-kinds/kinds.js';
-import { partiesOfFault, type Place } from './fault-parties.js';
+import { CLIENT, partiesOfFault } from './fault-parties.js';
 import { describeFault } from './fault-text.js';
 import type { Fault, FaultInForce, NetworkFault, Party } from './fault.js';
 import { obstaclesOn, type Peer } from './reachability.js';
-
-/** A client, of which a lab may have any number. */
-export const CLIENT: Place = { role: 'client-', host: undefined };
 
 /** `clients` are parties beside those named `client-*`. Throws LabError `UNKNOWN_TARGET`, `USAGE` or `UNSUPPORTED`. */
 export function checkFault(map: ClusterMap, fault: Fault, forMs?: number, clients: readonly string[] = []): void {
@@ -17,14 +15,36 @@ export function checkFault(map: ClusterMap, fault: Fault, forMs?: number, client
   if (forMs !== undefined && !(forMs > 0))
     throw new LabError('USAGE', `invalid fault duration ${forMs} ms: it must be greater than 0`);
   const parties = partiesOfFault(fault);
-  for (const party of parties) if (!isClient(party)) checkParty(map, party);
+  for (const party of parties) if (!isClient(party) && party !== OUTSIDE) checkParty(map, party);
   if ('on' in fault && fault.on.length === 0) throw new LabError('USAGE', `${fault.type}: missing target`);
   const objection =
+    (namesClients(map, fault) ? objectionForClients(fault) : undefined) ??
     kindOf(fault).check(fault, map) ??
     ('on' in fault || touchesAnybody(map, fault, parties.filter(isClient)) ? undefined : withoutEffect(fault));
   if (objection === undefined) return;
   const { code, reason, remedy } = objection;
   throw new LabError(code, `${describeFault(fault)}: ${reason}`, remedy === undefined ? {} : { remedy });
+}
+
+/** Whether the fault has the party `client`, and that is not the name of a host or role. */
+export const namesClients = (map: ClusterMap, fault: Fault): boolean =>
+  partiesOfFault(fault).includes(OUTSIDE) && !isNameIn(map, OUTSIDE);
+
+const isNameIn = ({ hosts }: ClusterMap, word: string): boolean =>
+  hosts.some(({ name, roles }) => name === word || roles.some(({ id }) => id === word));
+
+/** The lab reaches a client only through the connections that the client opens. */
+function objectionForClients(fault: Fault): Objection | undefined {
+  const objection = (reason: string, remedy: string): Objection => ({ code: 'UNSUPPORTED', reason, remedy });
+  if ('on' in fault) return objection('only network faults apply to clients', 'Name a role or a host.');
+  if (fault.from.concat(fault.to).every((party) => party === OUTSIDE))
+    return objection('the lab carries no traffic between clients', 'Name a role or a host as the other side.');
+  const { effect } = kindOf(fault);
+  if (effect === 'names')
+    return objection("clients do not use the lab's name resolution", 'Use `halab net cut` or `halab net refuse`.');
+  if (effect === 'refusal' && fault.to.includes(OUTSIDE))
+    return objection('no role connects to a client', 'To refuse clients, use `halab net refuse TARGET --from client`.');
+  return undefined;
 }
 
 const withoutEffect = (fault: NetworkFault): Objection =>
@@ -52,9 +72,9 @@ export function faultsNamed(faults: readonly FaultInForce[], ids?: readonly stri
 }
 
 function checkParty(map: ClusterMap, party: Party): void {
+  if (party === '*' || isNameIn(map, party)) return;
   const roles = mappedRoles(map).map(({ id }) => id);
   const hosts = map.hosts.map(({ name }) => name);
-  if (party === '*' || roles.includes(party) || hosts.includes(party)) return;
   throw new LabError('UNKNOWN_TARGET', `${party} is neither a role nor a host of lab ${map.name}`, {
     remedy: `Roles: ${roles.join(', ')}; hosts: ${hosts.join(', ')}; * for all`,
   });

@@ -1,4 +1,5 @@
 /** Which processes a fault's parties name. */
+import { OUTSIDE } from './client-commands.js';
 import type { Fault, Party } from './fault.js';
 
 /** Somebody on the network. A client or probe outside all hosts has an id of its own and no host. */
@@ -10,11 +11,22 @@ export interface Place {
 export const partiesOfFault = (fault: Fault): readonly Party[] =>
   'on' in fault ? fault.on : [...fault.from, ...fault.to];
 
-/** How a list of parties names somebody: by role, by host, as one of all, or not at all. */
-export function namedBy(parties: readonly Party[], { role, host }: Place): 'role' | 'host' | 'all' | undefined {
+/** A client, of which a lab may have any number. */
+export const CLIENT: Place = { role: 'client-', host: undefined };
+
+/** The ids under which halab observes, controls and verifies a cluster. The empty one is a peer that is not known. */
+const NOT_CLIENTS: readonly string[] = ['probe', 'client-arena', 'client-check', ''];
+
+/** Whether the party `client` includes this place. In the simulator, each client has a machine named `client-*`. */
+const isClient = ({ role, host }: Place): boolean =>
+  (host === undefined || host.startsWith('client-')) && !NOT_CLIENTS.includes(role);
+
+/** How a list of parties names somebody: by role, by host, as one of a group, or not at all. */
+export function namedBy(parties: readonly Party[], place: Place): 'role' | 'host' | 'all' | undefined {
+  const { role, host } = place;
   if (parties.includes(role)) return 'role';
   if (host !== undefined && parties.includes(host)) return 'host';
-  return parties.includes('*') ? 'all' : undefined;
+  return parties.includes('*') || (parties.includes(OUTSIDE) && isClient(place)) ? 'all' : undefined;
 }
 
 /** Whether the process at this place is one of the fault's parties. */

@@ -4,7 +4,8 @@
  * (kill, wipe, expire) is a verb of the Arena. Each kind has a descriptor in fault-kinds/, and fault-policy.ts
  * combines their effects on one connection, disk or clock. `host/live`, `host/sim` and the relay apply the result.
  *
- * A party is a role's id (`nn1`), a host's name (`m1`: every role on it), or `*` (everybody, clients and probes too).
+ * A party is a role's id (`nn1`), a host's name (`m1`: every role on it), `client` (the programs outside all hosts,
+ * without halab's probes), or `*` (everybody, clients and probes too).
  * Names whose meaning moves (`active`) are looked up before a fault is made. A fault between hosts never parts two
  * roles of one host; one that names a role does.
  */

@@ -22,16 +22,21 @@ const PAUSE_MS = 50;
 /** The timeout for closing a session when a lab shuts down. It allows for one silent server. */
 export const SHUTDOWN_CLOSE_MS = 1500;
 
-export const serversOf = (map: ClusterMap): readonly Endpoint[] =>
-  mappedRoles(map).flatMap(({ kind, address, ports }) =>
-    kind === 'zookeeper' ? { host: address, port: ports[0]! } : [],
-  );
+/** The server that opened `session` comes first, because no other knows a local session. */
+export function serversOf(map: ClusterMap, session?: bigint): readonly Endpoint[] {
+  const isOrigin = ({ sid = 0 }: MappedRole): number =>
+    Number(session !== undefined && BigInt(sid & 0xff) === BigInt.asUintN(64, session) >> 56n);
+  return mappedRoles(map)
+    .filter(({ kind }) => kind === 'zookeeper')
+    .toSorted((a, b) => isOrigin(b) - isOrigin(a))
+    .map(({ address, ports }) => ({ host: address, port: ports[0]! }));
+}
 
 /** Throws LabError `UNSUPPORTED` unless the role is a ZKFC. */
 export function checkHasSession(role: MappedRole): MappedRole {
   if (role.kind === 'zkfc') return role;
-  throw new LabError('UNSUPPORTED', `${role.id} has no ZooKeeper session: only ZKFCs have one`, {
-    remedy: 'Specify a ZKFC, such as zkfc1, active-zkfc or standby-zkfc.',
+  throw new LabError('UNSUPPORTED', `${role.id} has no ZooKeeper session: only ZKFCs and clients have one`, {
+    remedy: 'Specify a ZKFC (zkfc1, active-zkfc), a session id, or client.',
   });
 }
 

@@ -1,6 +1,6 @@
 /** Waits until a NameNode of a lab accepts writes. */
-import { assert, LabError } from '../base/errors.js';
-import { probeWrite } from '../hdfs-client/write-probe.js';
+import { assert } from '../base/errors.js';
+import { writableNameNode } from '../hdfs-client/write-probe.js';
 import { clientHost } from './client-host.js';
 import { envOf, hostOf, rolesOfPlan, type Lab } from './plan/plan.js';
 import { userName } from './plan/surroundings.js';
@@ -18,9 +18,6 @@ export async function waitForWritable(lab: Lab, timeoutMs: number, signal?: Abor
       return { id, host: hostOf(lab.plan, host).address, port };
     });
   const user = userName(envOf(lab));
-  const { by, errors } = await probeWrite(clientHost(lab, 'probe'), nameNodes, { user, timeoutMs, signal });
-  if (by !== undefined) return by;
-  throw new LabError('NOT_READY', [`No NameNode accepted a write within ${timeoutMs} ms.`, ...errors].join('\n  '), {
-    remedy: `The logs are in ${stateDir(lab.dir).logsDir}.`,
-  });
+  const remedy = `The logs are in ${stateDir(lab.dir).logsDir}.`;
+  return writableNameNode(clientHost(lab, 'probe'), nameNodes, { user, timeoutMs, signal, remedy });
 }

@@ -44,7 +44,7 @@ export type ValueKind =
   | 'party'
   | 'host'
   | 'role'
-  | 'zkfc'
+  | 'session'
   | 'namenode'
   | 'nameservice'
   | 'fault'

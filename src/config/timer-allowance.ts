@@ -46,3 +46,6 @@ export function timerAllowanceMs(conf: Configuration, assumed: Profile): number 
   const extraMs = waitsOf(now).reduce((sum, ms, index) => sum + Math.max(0, ms - (assumedMs[index] ?? ms)), 0);
   return Math.min(extraMs, MAX_ALLOWANCE_MS);
 }
+
+/** The default limit of a wait for a NameNode that accepts writes: one minute with the timers of the fast profile. */
+export const writableLimitMs = (conf: Configuration): number => 60_000 + timerAllowanceMs(conf, 'fast');

@@ -25,6 +25,18 @@ export interface WriteProbe {
   readonly errors: readonly string[];
 }
 
+/** Resolves with the NameNode that `probeWrite` finds. Rejects LabError `NOT_READY` with each NameNode's last error. */
+export async function writableNameNode(
+  host: Host,
+  nameNodes: readonly NamedEndpoint[],
+  options: WriteProbeOptions & { readonly remedy: string },
+): Promise<string> {
+  const { by, errors } = await probeWrite(host, nameNodes, options);
+  if (by !== undefined) return by;
+  const message = [`No NameNode accepted a write within ${options.timeoutMs} ms.`, ...errors].join('\n  ');
+  throw new LabError('NOT_READY', message, { remedy: options.remedy });
+}
+
 /** Sets the access time of `/` to its current value, which always logs an edit. Rejects with the signal's reason. */
 export async function probeWrite(
   host: Host,

@@ -3,6 +3,7 @@
  * time (`active`, `standby`, `zk-leader`), which is worked out from how the cluster looks at the moment of asking. Of
  * several nameservices each has an active of its own: `ns2.active`.
  */
+import { OUTSIDE } from '../base/client-commands.js';
 import {
   DAEMON_NAMES,
   controllerOf,
@@ -71,15 +72,15 @@ export async function resolveRoles(
 }
 
 /**
- * The parties of a fault: a host stays a host, `*` stays `*`, and a client outside all hosts (`client-1`) is one too.
- * Rejects as `resolveRoles` does.
+ * The parties of a fault: a host stays a host, `*` stays `*`, and so do all clients (`client`) and one of them
+ * (`client-1`). Rejects as `resolveRoles` does.
  */
 export async function resolveParties(map: ClusterMap, names: readonly string[], look: Look): Promise<readonly Party[]> {
   const partyOf = (name: string): readonly Party[] | undefined => {
     if (name === '*' || /^client-./.test(name)) return [name];
     const host = hostNamed(map, name);
     if (host !== undefined && !mappedRoles(map).some((role) => role.id === name)) return [host.name];
-    return fixedTarget(map, name)?.map((role) => role.id);
+    return fixedTarget(map, name)?.map((role) => role.id) ?? (name === OUTSIDE ? [name] : undefined);
   };
   const state = await stateFor(
     map,
@@ -157,6 +158,9 @@ function fixedTarget(map: ClusterMap, name: string): readonly MappedRole[] | und
   if (host !== undefined) return host.roles;
   return KINDS.includes(name) ? all.filter((role) => role.kind === name) : undefined;
 }
+
+/** Whether the word names roles or a host in any state of the cluster. */
+export const isFixedTarget = (map: ClusterMap, word: string): boolean => fixedTarget(map, word) !== undefined;
 
 /** Whether the word is a kind of role, or another target that is not a name. */
 export const isReservedTarget = (word: string): boolean => [...KINDS, ...MOVING_TARGETS, 'all'].includes(word);
@@ -239,6 +243,10 @@ function nobody(name: MovingTarget, what: string): LabError {
 }
 
 function unknownTarget(map: ClusterMap, name: string): LabError {
+  if (name === OUTSIDE)
+    return new LabError('UNKNOWN_TARGET', `${name} is not a process or a host of the lab`, {
+      remedy: 'It is a target only for network faults and for `expire`.',
+    });
   const roles = mappedRoles(map).map((role) => role.id);
   const hosts = map.hosts.map((host) => host.name);
   const services = mappedServices(map).map(({ nameservice }) => nameservice);
@@ -247,7 +255,7 @@ function unknownTarget(map: ClusterMap, name: string): LabError {
   );
   const others = [...moving, ...KINDS, 'all'];
   // Ids and host names differ in one digit, so a wrong number has no likely correction.
-  const near = /\d$/.test(name) ? undefined : nearestWord(name, [...others, ...roles, ...hosts]);
+  const near = /\d$/.test(name) ? undefined : nearestWord(name, [...others, OUTSIDE, ...roles, ...hosts]);
   return new LabError(
     'UNKNOWN_TARGET',
     `unknown target ${name}${near === undefined ? '' : `; did you mean ${near}?`}`,

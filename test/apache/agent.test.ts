@@ -22,7 +22,7 @@ import { writePidFile } from '../../src/cluster/process/pid-file.js';
 import { saveOtherUsers } from '../../src/cluster/state/other-users.js';
 import { saveScriptChoice } from '../../src/cluster/state/script-choice.js';
 import { pidFile, stateDir } from '../../src/cluster/state/state-dir.js';
-import { RELAYED_ADDRESS } from '../../src/host/live/jvm-relay.js';
+import { RELAYED_ADDRESS } from '../../src/host/live/client-address.js';
 import { LabFixture, masters } from '../cluster/lab-fixture.js';
 import { nextNetwork } from '../network.js';
 import { answerTo, canSwitchUser } from '../other-user.js';

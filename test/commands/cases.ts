@@ -16,9 +16,12 @@ const ROLL = 'hdfs dfsadmin -rollEdits';
 export const CASES: Readonly<Record<string, Case>> = {
   status: {
     before: [READY],
-    good: '--timeout 60s',
-    bad: ['extra', '--timeout soon', '--ns hdfs-cluster', '--dry-run'],
-    same: { text: /^lab \S+ \(fast\), nameservice \S+|^active \S+ +lock|^HOST|^Failover /gm, fields: ['profile'] },
+    good: '--wait --timeout 60s',
+    bad: ['extra', '--wait soon', '--wait 0', '--timeout soon', '--ns hdfs-cluster', '--dry-run'],
+    same: {
+      text: /^lab \S+ \(fast\), nameservice \S+|^active \S+ +lock|^HOST|^Failover /gm,
+      fields: ['profile', 'writable'],
+    },
   },
   check: { good: '--wait 120 --timeout 60s', bad: ['--wait soon', '--prometheus --json', '--force'] },
   'net cut': { good: 'dn1 dn2 --one-way --for 1h', bad: ['dn1', 'dn1 dn9', 'dn1 dn2 dn3', 'dn1 dn2 --for soon'] },
@@ -48,7 +51,7 @@ export const CASES: Readonly<Record<string, Case>> = {
   stop: { good: 'dn1', bad: ['dn9'] },
   start: { before: ['kill dn1'], good: 'dn1 dn2', bad: ['dn9'] },
   restart: { good: 'dn1', bad: [''] },
-  expire: { before: [READY], good: 'standby-zkfc', bad: ['dn1'] },
+  expire: { before: [READY], good: 'standby-zkfc', bad: ['dn1', '0xg'] },
   'kill-active': {
     good: '--target jn --max-outage 1m',
     bad: ['--target all', '--rounds 0', '--timeout 0', '--max-outage 0s', '--max-outage 30'],

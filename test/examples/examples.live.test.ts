@@ -15,7 +15,12 @@ async function pythonFor(example) {
 
 test('pytest', async () => {
   const out = await shell(join(examples, 'pytest'), 'python3 -m pytest -p no:cacheprovider', await pythonFor('pytest'));
-  expect(out).toContain('1 passed');
+  expect(out).toContain('2 passed');
+});
+
+test('kazoo', async () => {
+  const line = 'halab run -- python3 -m pytest -p no:cacheprovider';
+  expect(await shell(join(examples, 'kazoo'), line, await pythonFor('kazoo'))).toContain('2 passed');
 });
 
 test('Go', async () => {

@@ -3,10 +3,13 @@
  * (fault-store.ts). Whole hosts lose their power in power.ts.
  */
 import { hasCode, LabError } from '../../base/errors.js';
-import { checkFault, CLIENT, faultsNamed } from '../../base/fault-check.js';
+import { checkFault, faultsNamed, namesClients } from '../../base/fault-check.js';
 import { kindOf } from '../../base/fault-kinds/kinds.js';
+import { CLIENT } from '../../base/fault-parties.js';
 import { inForceAt, linkState } from '../../base/fault-policy.js';
+import { refuseFault, type Unsupported } from '../../base/fault-support.js';
 import type { Fault, FaultInForce } from '../../base/fault.js';
+import { recognizesClients } from '../../host/live/client-address.js';
 import { changeFaults, readFaultFile } from './fault-store.js';
 import { keptHosts, releasePorts } from './kept-ports.js';
 import { checkRotatable, rotateKey } from '../kerberos/realm.js';
@@ -14,6 +17,11 @@ import { checkRuntimes } from '../plan/runtime-traits.js';
 import { readPidFile } from '../process/pid-file.js';
 import { mapOfPlan, rolesOfPlan, type Lab } from '../plan/plan.js';
 import { pidFile } from '../state/state-dir.js';
+
+const CLIENTS_UNRECOGNIZED: Unsupported = {
+  reason: "this lab cannot tell a client's connection from a role's, because they come from the same address",
+  remedy: 'Use a lab on Linux whose hosts have their own addresses, or pause or kill the servers instead.',
+};
 
 /** Those in force now. Throws LabError `MALFORMED`. */
 export function readFaults(lab: Lab): readonly FaultInForce[] {
@@ -41,6 +49,8 @@ export async function inflictFaults(
   for (const fault of faults) {
     checkFault(mapOfPlan(lab.plan), fault, forMs);
     checkRuntimes(lab.plan, fault);
+    if (namesClients(mapOfPlan(lab.plan), fault) && !lab.plan.hosts.every(({ address }) => recognizesClients(address)))
+      refuseFault(fault, CLIENTS_UNRECOGNIZED);
   }
   if (!rolesOfPlan(lab.plan).some(({ id }) => readPidFile(pidFile(lab.dir, id)).kind === 'alive')) {
     throw new LabError('NOT_RUNNING', `cannot inject a fault: lab ${lab.plan.name} is not running`, {

@@ -73,6 +73,22 @@ export class SessionReader {
     return sessions.sort((a, b) => b.ephemerals.length - a.ephemerals.length).slice(0, MAX_SESSIONS);
   }
 
+  /** Every session, with its client's address if it is connected. A local session is known only while it is. */
+  async addresses(
+    leader: PlannedRole,
+    others: readonly PlannedRole[],
+  ): Promise<ReadonlyMap<bigint, string | undefined>> {
+    const dump = await this.#command<Dump>(leader, 'dump');
+    const lists = await Promise.all([leader, ...others].map((server) => this.#connections(server)));
+    const found = new Map<bigint, string | undefined>();
+    for (const id of Object.values(dump.expiry_time_to_session_ids ?? {}).flat()) found.set(BigInt(id), undefined);
+    for (const { session_id: id, remote_socket_address: from } of lists.flat())
+      found.set(BigInt(id), from.replace(/^.*\/|:\d+$/g, ''));
+    // A connection without a session.
+    found.delete(0n);
+    return found;
+  }
+
   /** Empty for a server that does not answer. */
   async #connections(server: PlannedRole): Promise<readonly (Connection & { readonly server: string })[]> {
     type Answer = Partial<Record<'connections' | 'secure_connections', readonly Connection[]>>;
@@ -85,7 +101,9 @@ export class SessionReader {
     if (!this.#admins.has(server.id)) this.#admins.set(server.id, adminServerIn(this.#lab, server));
     const admin = this.#admins.get(server.id);
     if (admin === undefined)
-      throw new LabError('UNSUPPORTED', `${server.id} has no AdminServer (admin.enableServer is false)`);
+      throw new LabError('UNSUPPORTED', `${server.id} has no AdminServer (admin.enableServer is false)`, {
+        remedy: "Only the AdminServer lists sessions. Turn it on in zoo.cfg, or specify a session's id.",
+      });
     return adminCommand(this.#host, admin, name, this.#timeoutMs);
   }
 }

@@ -2,6 +2,7 @@
 import { bytesPerSecondOf, chanceOf, offsetMsOf } from '../../api/fault-values.js';
 import { diskFaults, hold as holdState, netFaults, staleKeytab as rotate, stepClock } from '../../api/faults.js';
 import type { Arena } from '../../arena/arena.js';
+import { expireSessions, type Expired } from '../../arena/sessions.js';
 import { durationMs } from '../../base/duration.js';
 import { faultLine } from '../../base/fault-text.js';
 import type { FaultInForce, OldAddressMode } from '../../base/fault.js';
@@ -88,11 +89,10 @@ export const staleKeytab = fault((arena, given, targets: string[]) => rotate(are
 
 export async function expire(context: CommandContext, options: SharedOptions, targets: string[]): Promise<void> {
   const { arena } = await context.open(options);
-  const roles = await arena.resolve(targets);
-  for (const role of roles) {
-    await arena.expireSession(role);
-    if (options.json !== true) context.print(`${role.id}: ZooKeeper session expired`);
-  }
+  const expired = await expireSessions(arena, targets, ({ id }) => {
+    if (options.json !== true) context.print(`${id}: ZooKeeper session expired`);
+  });
+  const idsOf = (kind: Expired['of']): readonly string[] => expired.flatMap(({ of, id }) => (of === kind ? id : []));
   if (options.json === true)
-    context.printJson({ name: arena.map.name, action: 'expire', roles: roles.map(({ id }) => id) });
+    context.printJson({ name: arena.map.name, action: 'expire', roles: idsOf('role'), sessions: idsOf('session') });
 }

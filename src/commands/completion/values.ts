@@ -1,5 +1,6 @@
 /** The values that completion offers for an argument or option. */
 import type { Arena } from '../../arena/arena.js';
+import { OUTSIDE } from '../../base/client-commands.js';
 import { mappedRoles, mappedServices, serves, type ClusterMap } from '../../base/cluster-map.js';
 import { describeFault } from '../../base/fault-text.js';
 import { MOVING_TARGETS } from '../../observe/targets.js';
@@ -40,6 +41,8 @@ function aliases(map: ClusterMap, pattern = /./): readonly Candidate[] {
     .map((word) => ({ word, description: 'alias' }));
 }
 
+const CLIENTS: Candidate = { word: OUTSIDE, description: 'every program outside the hosts' };
+
 function targets(map: ClusterMap): readonly Candidate[] {
   const kinds = mappedRoles(map).map(({ kind }) => ({ word: kind, description: `every ${kind}` }));
   return [...roles(map), ...hosts(map), ...aliases(map), ...kinds, { word: 'all', description: 'every process' }];
@@ -63,10 +66,10 @@ export function nameNodeIds(values: Values, nameservice: string | undefined): re
 
 const OF_CLUSTER: Partial<Record<ValueKind, (cluster: ReturnType<Values['cluster']>) => readonly Candidate[]>> = {
   target: ({ map }) => targets(map),
-  party: ({ map }) => targets(map),
+  party: ({ map }) => [...targets(map), CLIENTS],
   host: ({ map }) => hosts(map),
   role: ({ map }) => roles(map),
-  zkfc: ({ map }) => [...roles(map, 'zkfc'), ...aliases(map, /-zkfc$/)],
+  session: ({ map }) => [...roles(map, 'zkfc'), ...aliases(map, /-zkfc$/), CLIENTS],
   namenode: ({ map }) => [...roles(map, 'namenode'), ...aliases(map, /^(active|standby)$/)],
   nameservice: ({ map }) => candidatesOf(mappedServices(map).map(({ nameservice }) => nameservice)),
   fault: (cluster) => cluster.faults().map(({ id, fault }) => ({ word: id, description: describeFault(fault) })),

@@ -12,7 +12,8 @@ import type { HalabCommand } from '../command.js';
 export const TARGETS =
   'Roles (nn1, jn2, zk3, zkfc1), hosts (m1), kinds of role (journalnode), or aliases: active, standby, active-zkfc, ' +
   'active-host, zk-leader, zk-follower, jn:minority, all';
-const PARTY = 'Roles, hosts or aliases, separated by commas (nn1,m2,zk-leader); * is every process';
+const PARTY =
+  'Roles, hosts or aliases, separated by commas (nn1,m2,zk-leader); client is every program outside the hosts, and * is every process';
 const OTHER_PARTY = 'The other side, in the same form';
 const FOR = ['--for <duration>', 'Heal the fault after this time (20s, 2m)'] as const;
 const ONE_WAY = ['--one-way', 'Affect only traffic from <a> to <b>'] as const;
@@ -109,10 +110,14 @@ function processCommands(halab: HalabCommand): Commands<ProcessFault['type'] | '
     expire: halab
       .command('expire')
       .group('faults')
-      .description('Expire the ZooKeeper session of ZKFCs')
-      .argument('<targets...>', 'ZKFCs (zkfc1, active-zkfc)')
-      .completes({ targets: 'zkfc' })
-      .example('halab expire active-zkfc', "Make the active NameNode's ZKFC lose the election lock"),
+      .description('Expire the ZooKeeper sessions of ZKFCs or clients')
+      .argument(
+        '<targets...>',
+        'ZKFCs (zkfc1, active-zkfc), session ids in hexadecimal or decimal (after -- if negative), or client for every session from outside the hosts',
+      )
+      .completes({ targets: 'session' })
+      .example('halab expire active-zkfc', "Make the active NameNode's ZKFC lose the election lock")
+      .example('halab expire client', 'Make your ZooKeeper client lose its ephemeral znodes'),
   };
 }
 
@@ -155,7 +160,8 @@ function networkCommands(
   return lasting({
     cut: between('cut', 'Silently drop all traffic between two sides')
       .option(...ONE_WAY)
-      .example('halab net cut active journalnode', 'Cut the active NameNode off from the JournalNodes'),
+      .example('halab net cut active journalnode', 'Cut the active NameNode off from the JournalNodes')
+      .example('halab net cut client zookeeper --for 5s', 'Disconnect your ZooKeeper client'),
     isolate: around('isolate', 'Silently drop all traffic to and from the targets')
       .option('--one-way', 'Drop only what the targets send')
       .example('halab net isolate active-host --for 30s', "Disconnect the active NameNode's host for 30 seconds"),
@@ -186,7 +192,7 @@ function networkCommands(
       .example('halab net bandwidth standby active 64K', 'Slow down checkpoint uploads'),
     refuse: around('refuse', 'Refuse connections to the targets')
       .option('--port <port>', 'Refuse connections only to this port')
-      .option('--from <party>', 'Refuse connections only from these roles or hosts')
+      .option('--from <party>', 'Refuse connections only from these roles or hosts, or from client')
       .example('halab net refuse jn1 --from active', 'Make a JournalNode refuse the active NameNode'),
     halfOpen: between('half-open', 'Silence established connections; new ones still work').example(
       'halab net half-open active-zkfc zookeeper',

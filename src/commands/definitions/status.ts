@@ -1,9 +1,12 @@
 /** Definitions of `status` and `check`. */
 import { Option } from 'commander';
+import { LabError } from '../../base/errors.js';
 import type { HalabCommand, Load } from '../command.js';
 import { clusterOption, selectsCluster } from './cluster.js';
 
 const TIMEOUT = 'Time limit for each process to respond (default: 1000; with --cluster, 5000)';
+const WAIT =
+  'First wait until an active NameNode acknowledges a write, and exit with 1 if none does (default: 60, more with long timers)';
 const DRY_RUN = 'With --cluster: list the addresses without contacting them';
 
 /** `real` has the implementations for `--cluster`, which a simulation refuses. */
@@ -13,6 +16,7 @@ export function addStatusCommands(halab: HalabCommand, real?: Record<'status' | 
     .group('watch')
     .summary('Show the active NameNode and the state of every process')
     .description('Show the active NameNode, the holder of the election lock, and the state of every process.')
+    .option('--wait [seconds]', WAIT)
     .option('--timeout <ms>', TIMEOUT)
     .addOption(clusterOption())
     .option('--ns <nameservice>', 'With --cluster: nameservice to read (default: that of fs.defaultFS)')
@@ -21,11 +25,16 @@ export function addStatusCommands(halab: HalabCommand, real?: Record<'status' | 
     .jsonOption()
     .labOptions()
     .example('halab status', 'Show the state of the lab')
+    .example('halab status --wait', 'After a fault, wait until HDFS accepts writes again')
     .example('halab status --json', 'Print it for a script')
     .example('halab status --cluster /etc/hadoop/conf', 'Show the state of a real cluster, read-only')
-    .acts(async (options) =>
-      selectsCluster(options) && real ? real.status(options) : (await import('../actions/status.js')).status,
-    );
+    .acts(async (options) => {
+      if ('wait' in options && 'cluster' in options)
+        throw new LabError('USAGE', '--wait makes a write, and halab never writes to a real cluster.', {
+          remedy: 'To wait without writing, use `halab check --cluster DIR --wait SECONDS`.',
+        });
+      return selectsCluster(options) && real ? real.status(options) : (await import('../actions/status.js')).status;
+    });
 
   halab
     .command('check')

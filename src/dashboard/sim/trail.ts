@@ -81,6 +81,8 @@ export function withTrail(arena: Arena, steps: TrailStep[], status: () => LabSta
     pause: onRoles('pause', (roles) => arena.pause(roles)),
     resume: onRoles('resume', (roles) => arena.resume(roles)),
     expireSession: onRole('expire', (role) => arena.expireSession(role)),
+    // A drill cannot name a session either, because its ids differ.
+    expireSessionById: (id) => noted({ does: 'run', argv: [`expire ${id}`] }, () => arena.expireSessionById(id)),
     wipe: onRole('wipe', (role) => arena.wipe(role)),
     corrupt: onRole('corrupt', (role) => arena.corrupt(role)),
     dropSegment: onRole('dropSegment', (role) => arena.dropSegment(role)),

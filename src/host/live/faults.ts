@@ -2,12 +2,14 @@
  * The faults in force, as one process carries them: read from the lab's one file at the start and whenever it is
  * replaced, ended by a timer of this process where they have an end. Streams, disk and clock of its Host follow; what a
  * fault means is base/fault-policy.ts. The connecting side knows both parties and carries everything; the accepting
- * side knows an address only, and carries what it can tell by it: cuts, silence and refusals.
+ * side knows an address only, and carries what it can tell by it: cuts, silence and refusals. For a third-party client,
+ * which carries nothing (client-address.ts), the accepting side carries everything.
  */
 import { readFileSync, watch, watchFile, type FSWatcher } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { messageOf } from '../../base/errors.js';
 import { nextEndMs, NO_FAULTS, parseFaultFile, type FaultFile } from '../../base/fault-file.js';
+import { CLIENT } from '../../base/fault-parties.js';
 import {
   clockOffsetMs,
   diskState,
@@ -29,6 +31,7 @@ import type { FaultInForce, OldAddressMode } from '../../base/fault.js';
 import { movesBetween, plannedAddress, staleAnswer } from '../../base/moved-hosts.js';
 import type { Random } from '../../base/prng.js';
 import type { Holds, Log } from '../host.js';
+import { MACHINE } from './client-address.js';
 import { systemCode } from './errors.js';
 import { KeptSockets } from './powered-off.js';
 import type { LiveStream } from './stream.js';
@@ -144,13 +147,14 @@ export class LiveFaults {
     return staleAnswer({ faults: this.#faults, places: this.#file.places }, this.#self, { host, port });
   }
 
-  /** Who listens there; an address alone names a host, unless several share it. */
+  /** Who listens there; an address alone names a host, unless several share it, or a third-party client. */
   placeAt(address: string, port?: number): Place | undefined {
     const { places } = this.#file;
     const listener = this.listenerOf(address);
     const there = places.filter((place) => place.address === listener);
     const role = port === undefined ? undefined : there.find(({ ports }) => ports.includes(port));
     if (role !== undefined) return { role: role.role, host: role.host };
+    if (address === MACHINE && port === undefined && there.length === 0) return CLIENT;
     const hosts = new Set(there.map(({ host }) => host));
     return hosts.size > 1 ? undefined : { role: '', host: [...hosts][0] };
   }
@@ -224,7 +228,7 @@ export class LiveFaults {
     else if (peer !== undefined) {
       there = linkState(this.#faults, this.#self, peer);
       back = linkState(this.#faults, peer, this.#self);
-      if (port === undefined) {
+      if (port === undefined && peer !== CLIENT) {
         // The other end does the rest.
         there = there.cut ? CUT : SOUND_LINK;
         back = back.cut ? CUT : SOUND_LINK;

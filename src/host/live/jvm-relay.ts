@@ -17,14 +17,11 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import type { Endpoint, Stream, StreamHandler } from '../host.js';
 import type { AccountGuard } from './account-guard.js';
+import { MACHINE, RELAYED_ADDRESS } from './client-address.js';
 import type { LiveFaults } from './faults.js';
 import { lineSplitter } from './lines.js';
 import { liveNet } from './net.js';
 import { LiveStream } from './stream.js';
-
-const MACHINE = '127.0.0.1';
-/** The source address of a relayed client. The agent reports it to its JVM as 127.0.0.1. */
-export const RELAYED_ADDRESS = '127.255.255.254';
 
 /** TCP gives up after its last SYN. */
 const CONNECT_LIMIT_MS = 127_000;
@@ -164,7 +161,7 @@ function relayConnect(request: Socket, role: RelayedRole, target: Endpoint, mayW
   if (role.faults.isCut(target.host, target.port)) wait();
 }
 
-/** As on the accepting side of halab's own roles, only cuts, silence and refusals apply. */
+/** Applies the faults for a third-party client, as the accepting side of halab's own roles does. */
 function relayClient(
   client: Socket,
   role: RelayedRole,

@@ -8,6 +8,7 @@ import { LabError } from '../../base/errors.js';
 import type { ConnectOptions, Endpoint, Listener, Net, Stream, StreamHandler, TlsServer } from '../host.js';
 import { endpointText } from '../../base/host-port.js';
 import type { AccountGuard } from './account-guard.js';
+import { MACHINE, recognizesClients, RELAYED_ADDRESS } from './client-address.js';
 import { liveClock } from './clock.js';
 import { listenError, streamError } from './errors.js';
 import type { LiveFaults } from './faults.js';
@@ -17,7 +18,6 @@ import { secureAccept, secureConnect } from './tls.js';
 const BACKLOG = 511;
 
 const isLoopback = (address: string): boolean => address.startsWith('127.') || address === '::1';
-const MACHINE = '127.0.0.1';
 
 /** `localhost` is first the host of the lab that somebody is on, then the machine: this tells which. */
 function answers(host: string, port: number): Promise<boolean> {
@@ -125,6 +125,12 @@ export function liveNet(
     };
   }
 
+  /** Undefined leaves the choice to the kernel. */
+  function sourceFor(to: string): string | undefined {
+    if (address === undefined) return faults !== undefined && recognizesClients(to) ? RELAYED_ADDRESS : undefined;
+    return isLoopback(to) && isLoopback(address) && isIP(to) === isIP(address) ? address : undefined;
+  }
+
   function connect(endpoint: Endpoint, options: ConnectOptions, handler: StreamHandler): Stream {
     const { timeoutMs, attempt = 0, lookUp = false, tls } = options;
     if (tls !== undefined)
@@ -164,10 +170,7 @@ export function liveNet(
     };
     const dial = (to: string): void => {
       if (socket.destroyed) return;
-      const localAddress =
-        address !== undefined && isLoopback(to) && isLoopback(address) && isIP(to) === isIP(address)
-          ? address
-          : undefined;
+      const localAddress = sourceFor(to);
       try {
         socket.connect({ host: to, port: endpoint.port, ...(localAddress === undefined ? {} : { localAddress }) });
       } catch (error) {

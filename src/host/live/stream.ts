@@ -9,6 +9,7 @@ import type { LinkState } from '../../base/fault-policy.js';
 import { endpointText } from '../../base/host-port.js';
 import type { Random } from '../../base/prng.js';
 import type { Endpoint, Stream, StreamHandler } from '../host.js';
+import { MACHINE, RELAYED_ADDRESS } from './client-address.js';
 import { Detour } from './detour.js';
 import { streamError } from './errors.js';
 
@@ -315,7 +316,8 @@ export class LiveStream implements Stream {
   }
 }
 
-/** `::ffff:127.0.0.1` -> `127.0.0.1`. */
+/** The address that a role sees: `127.0.0.1` for `::ffff:127.0.0.1`, and for the lab's own outside clients. */
 function plainAddress(address: string): string {
-  return address.startsWith('::ffff:') ? address.slice(7) : address;
+  const plain = address.startsWith('::ffff:') ? address.slice(7) : address;
+  return plain === RELAYED_ADDRESS ? MACHINE : plain;
 }

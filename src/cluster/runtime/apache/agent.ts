@@ -5,7 +5,7 @@
  */
 import { join } from 'node:path';
 import { packageRoot } from '../../../config/package-root.js';
-import { RELAYED_ADDRESS } from '../../../host/live/jvm-relay.js';
+import { RELAYED_ADDRESS } from '../../../host/live/client-address.js';
 import { hostOf, type Lab, type PlannedRole } from '../../plan/plan.js';
 import { buildJar } from './java-build.js';
 import type { Java } from './java.js';
