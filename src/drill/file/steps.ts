@@ -210,7 +210,7 @@ const verbs = {
   restart: may(targets, 'Stop the roles, then start them.'),
   pause: may(targets, 'Freeze the roles with SIGSTOP. With `for`, resume them after that time.'),
   resume: may(targets, 'Resume paused roles with SIGCONT.'),
-  expire: may(targets, 'Expire the ZooKeeper sessions of these ZKFCs.'),
+  expire: may(targets, 'Expire the ZooKeeper sessions of these ZKFCs, or with `client` those of the clients.'),
   wipe: may(targets, 'Delete the on-disk data of these roles, which must not be running.'),
   corrupt: may(targets, 'Corrupt the newest data file of these roles.'),
   dropSegment: may(targets, 'Delete the newest finalized edit log segment on each of these JournalNodes.'),

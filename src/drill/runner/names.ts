@@ -2,6 +2,7 @@
  * The names of a drill: those of the arena, and `$names`, which stand for what they meant once: `$active` for who was
  * active when the run began, `$old` for the roles of the step that says `as: old`.
  */
+import { OUTSIDE } from '../../base/client-commands.js';
 import type { MappedRole } from '../../base/cluster-map.js';
 import { hasCode, LabError } from '../../base/errors.js';
 import type { Fault, Party } from '../../base/fault.js';
@@ -50,6 +51,8 @@ export class Names {
   async hosts(targets: readonly string[]): Promise<readonly string[]> {
     const { hosts } = this.#arena.map;
     const parties = await this.parties(targets);
+    // This rejects `client` unless it is a host.
+    if (parties.includes(OUTSIDE)) await this.roles([OUTSIDE]);
     const names = parties.flatMap((party) =>
       hosts.filter(({ name, roles }) => name === party || roles.some(({ id }) => id === party)),
     );

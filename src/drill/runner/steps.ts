@@ -6,6 +6,8 @@ import type { MappedRole } from '../../base/cluster-map.js';
 import { hasCode, LabError, messageOf } from '../../base/errors.js';
 import { powerOff, undoOf, type Undo } from '../../arena/actions.js';
 import type { Arena } from '../../arena/arena.js';
+import { expireSessions } from '../../arena/sessions.js';
+import { OUTSIDE } from '../../base/client-commands.js';
 import type { Party } from '../../base/fault.js';
 import { SeededRandom } from '../../base/prng.js';
 import type { HostVerb, RoleVerb, RunAction, Step, When } from '../file/steps.js';
@@ -259,6 +261,12 @@ export class Steps {
         return this.#hostVerb(action.does, hosts, forMs);
       }
       default: {
+        if (action.does === 'expire' && action.targets.includes(OUTSIDE)) {
+          onAction(actionText(action, names.expand), []);
+          strikes();
+          await expireSessions(arena, action.targets.flatMap(names.expand));
+          return;
+        }
         const roles = await names.roles(action.targets);
         const ids = roles.map(({ id }) => id);
         if (step.as !== undefined) names.remember(step.as, ids);
