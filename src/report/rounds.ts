@@ -31,7 +31,10 @@ export function spreadOf(values: readonly number[]): Spread | null {
 /** `from` is the NameNode that was active before the round. */
 export function rowOf(run: RunResult & { readonly client: ClientView }, from: string): RoundRow {
   const { id, client, failovers, verdict } = run;
-  const failure = run.error ?? failureText(run);
+  const unmet = run.expectations.flatMap(({ held, text, detail }) =>
+    held ? [] : ` Expected that ${text}: ${detail}.`,
+  );
+  const failure = run.error ?? failureText(run)?.concat(...unmet);
   return {
     id,
     passed: verdict === 'passed',
