@@ -100,8 +100,9 @@ export interface ZooKeeperSession {
   readonly id: bigint;
   /** The ZKFC that opened it, also if its process has ended since. */
   readonly role: string | undefined;
-  /** The address of its client, while that is connected. */
-  readonly from: string | undefined;
+  /** While its client is connected: the client's address, and the id of the server. */
+  readonly from?: string | undefined;
+  readonly connectedTo?: string | undefined;
 }
 
 export interface Arena {
@@ -156,7 +157,7 @@ export interface Arena {
   /** Ends the ZooKeeper session that this ZKFC (or client of the ensemble) has now, as the ensemble would. */
   expireSession(role: MappedRole): Promise<void>;
   /** Ends any ZooKeeper session. Resolves with false if it was not open. Rejects LabError `NO_ANSWER`. */
-  expireSessionById(id: bigint): Promise<boolean>;
+  expireSessionById(session: Pick<ZooKeeperSession, 'id' | 'connectedTo'>): Promise<boolean>;
   /** The open ZooKeeper sessions. Rejects LabError `NO_ANSWER`, `UNSUPPORTED`. */
   sessions(): Promise<readonly ZooKeeperSession[]>;
   /** Removes the data of a role that is not running. Rejects `ALREADY_RUNNING`. These three resolve with the paths. */

@@ -20,12 +20,12 @@ export async function liveSessions(lab: Lab, host: Host, state: ClusterState): P
     throw new LabError('NO_ANSWER', 'no ZooKeeper leader answers', {
       remedy: 'Expiring a session requires a ZooKeeper quorum. Check `halab status`.',
     });
-  const open = await new SessionReader(lab, host, REQUEST_MS).addresses(leader, inMode('follower', 'observer'));
+  const open = await new SessionReader(lab, host, REQUEST_MS).list(leader, inMode('follower', 'observer'));
   // A session outlives its ZKFC's process, so every session that a ZKFC has reported counts.
   const owners = new Map<bigint, string>();
   for (const { id } of roles.filter(({ kind }) => kind === 'zkfc'))
     for (const event of roleEventReader(lab.dir, lab.plan, id)())
       if (event.type === 'ZooKeeperSessionChanged' || event.type === 'LockCreated')
         owners.set(BigInt.asIntN(64, event.session), id);
-  return [...open].map(([id, from]) => ({ id, from, role: owners.get(id) }));
+  return open.map((session) => ({ ...session, role: owners.get(session.id) }));
 }

@@ -176,10 +176,8 @@ export function openLiveArena(
           remedy: 'Wait until it has joined the election. `halab status` shows its state.',
         });
     },
-    async expireSessionById(id) {
-      const { expireSession, serversOf } = await import('../cluster/expire-session.js');
-      return expireSession(own, serversOf(map, id), id, EXPIRE_LIMIT_MS);
-    },
+    expireSessionById: async (session) =>
+      (await import('../cluster/expire-session.js')).expireConnectedSession(own, map, session, EXPIRE_LIMIT_MS),
     sessions: async () =>
       (await import('./live-sessions.js')).liveSessions(whole, own, await observe({ diagnoses: false })),
     wipe: onData('wipeRole'),

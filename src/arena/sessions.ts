@@ -1,6 +1,6 @@
 /** Expires ZooKeeper sessions by ZKFC, by session id, or as `client`. The CLI, the API and drills all use this. */
 import { OUTSIDE } from '../base/client-commands.js';
-import { LabError, messageOf } from '../base/errors.js';
+import { LabError } from '../base/errors.js';
 import { checkHasSession } from '../cluster/expire-session.js';
 import { isFixedTarget } from '../observe/targets.js';
 import { sessionText } from '../zookeeper/server/session-id.js';
@@ -62,23 +62,28 @@ async function* expireEach(arena: Arena, targets: readonly string[]): AsyncGener
   if (words.some(isClients)) yield* expireClients(arena);
 }
 
+/** This also works if the sessions cannot be listed. */
 async function expireById(arena: Arena, word: string): Promise<bigint> {
-  for (const id of sessionIdsOf(word) ?? []) if (await arena.expireSessionById(id)) return id;
-  const remedy = await arena.sessions().then(listText, (error: unknown) => {
-    if (!(error instanceof LabError)) throw error;
-    return `The open sessions cannot be listed: ${messageOf(error)}`;
+  const listed = await arena.sessions().catch((error: unknown) => {
+    if (error instanceof LabError) return error;
+    throw error;
   });
-  throw new LabError('NOT_FOUND', `ZooKeeper has no open session ${word}`, { remedy });
+  const open = listed instanceof LabError ? [] : listed;
+  for (const id of sessionIdsOf(word) ?? [])
+    if (await arena.expireSessionById(open.find((each) => each.id === id) ?? { id })) return id;
+  throw new LabError('NOT_FOUND', `ZooKeeper has no open session ${word}`, {
+    remedy: listed instanceof LabError ? `The open sessions cannot be listed: ${listed.message}.` : listText(listed),
+  });
 }
 
 async function* expireClients(arena: Arena): AsyncGenerator<Expired> {
   const sessions = await arena.sessions();
   let count = 0;
-  for (const { id } of sessions.filter((session) => isOfClient(arena, session))) {
+  for (const session of sessions.filter((each) => isOfClient(arena, each))) {
     // A client can close its session at any time.
-    if (!(await arena.expireSessionById(id))) continue;
+    if (!(await arena.expireSessionById(session))) continue;
     count++;
-    yield { of: 'session', id: sessionText(id) };
+    yield { of: 'session', id: sessionText(session.id) };
   }
   if (count === 0) throw new LabError('NOT_FOUND', 'no client has a ZooKeeper session', { remedy: listText(sessions) });
 }

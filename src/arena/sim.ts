@@ -18,7 +18,7 @@ import { createWorld, type Machine, type World, type WorldOptions } from '../hos
 import type { ClusterState, ProcessState } from '../observe/cluster-state.js';
 import { resolveParties, resolveRoles } from '../observe/targets.js';
 import type { Affected, Arena, ArenaListener, CommandResult, Healed, OnOutput } from './arena.js';
-import { checkHasSession, expireSession, serversOf } from '../cluster/expire-session.js';
+import { checkHasSession, expireConnectedSession, expireSession, serversOf } from '../cluster/expire-session.js';
 import { drive, type DriveOptions } from './sim-drive.js';
 import { copyAll, damage, dropNewestSegment, removeAll } from './sim-disk.js';
 import { inspectSim } from './sim-inspector.js';
@@ -306,8 +306,8 @@ class Simulated implements SimArena {
     await expireSession(this.client('arena'), serversOf(this.map), session, EXPIRE_LIMIT_MS);
   }
 
-  expireSessionById(id: bigint): Promise<boolean> {
-    return expireSession(this.client('arena'), serversOf(this.map, id), id, EXPIRE_LIMIT_MS);
+  expireSessionById(...[session]: Parameters<Arena['expireSessionById']>): Promise<boolean> {
+    return expireConnectedSession(this.client('arena'), this.map, session, EXPIRE_LIMIT_MS);
   }
 
   async sessions(): ReturnType<Arena['sessions']> {
@@ -319,6 +319,7 @@ class Simulated implements SimArena {
       .map(({ id, connection }) => ({
         id,
         role: owned.find(([, session]) => session === id)?.[0],
+        connectedTo: connection?.server,
         from: connection?.client.replace(/:\d+$/, ''),
       }));
   }

@@ -15,7 +15,7 @@ export const partiesOfFault = (fault: Fault): readonly Party[] =>
 export const CLIENT: Place = { role: 'client-', host: undefined };
 
 /** The ids under which halab observes, controls and verifies a cluster. The empty one is a peer that is not known. */
-const NOT_CLIENTS: readonly string[] = ['probe', 'client-arena', 'client-check', ''];
+const NOT_CLIENTS: readonly string[] = ['probe', 'arena', 'client-arena', 'client-check', ''];
 
 /** Whether the party `client` includes this place. In the simulator, each client has a machine named `client-*`. */
 const isClient = ({ role, host }: Place): boolean =>

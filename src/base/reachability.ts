@@ -15,6 +15,9 @@ export interface Peer {
   readonly uptimeMs?: number | undefined;
 }
 
+/** halab's own view from outside the hosts. Unlike a client, it is not affected by the party `client`. */
+export const PROBE: Peer = { id: 'probe' };
+
 export interface LinkUse {
   /** The ports of the called process that the caller needs. */
   readonly ports?: readonly number[];

@@ -22,15 +22,10 @@ const PAUSE_MS = 50;
 /** The timeout for closing a session when a lab shuts down. It allows for one silent server. */
 export const SHUTDOWN_CLOSE_MS = 1500;
 
-/** The server that opened `session` comes first, because no other knows a local session. */
-export function serversOf(map: ClusterMap, session?: bigint): readonly Endpoint[] {
-  const isOrigin = ({ sid = 0 }: MappedRole): number =>
-    Number(session !== undefined && BigInt(sid & 0xff) === BigInt.asUintN(64, session) >> 56n);
-  return mappedRoles(map)
-    .filter(({ kind }) => kind === 'zookeeper')
-    .toSorted((a, b) => isOrigin(b) - isOrigin(a))
-    .map(({ address, ports }) => ({ host: address, port: ports[0]! }));
-}
+export const serversOf = (map: ClusterMap, isWanted: (id: string) => boolean = () => true): readonly Endpoint[] =>
+  mappedRoles(map).flatMap(({ id, kind, address, ports }) =>
+    kind === 'zookeeper' && isWanted(id) ? { host: address, port: ports[0]! } : [],
+  );
 
 /** Throws LabError `UNSUPPORTED` unless the role is a ZKFC. */
 export function checkHasSession(role: MappedRole): MappedRole {
@@ -72,6 +67,22 @@ export async function expireSession(
       remedy: 'Expiring a session requires a ZooKeeper quorum. Check `halab status`.',
     },
   );
+}
+
+/**
+ * As `expireSession`, for a session whose client may be connected to the server `connectedTo`. That server is asked
+ * last: it would disconnect the client first, which could then reconnect before the end. Only it knows a local session.
+ */
+export async function expireConnectedSession(
+  host: Host,
+  map: ClusterMap,
+  { id, connectedTo }: { readonly id: bigint; readonly connectedTo?: string | undefined },
+  timeoutMs: number,
+): Promise<boolean> {
+  const own = serversOf(map, (role) => role === connectedTo);
+  const others = serversOf(map, (role) => role !== connectedTo);
+  if (await expireSession(host, [...others, ...own], id, timeoutMs)) return true;
+  return own.length > 0 && expireSession(host, own, id, timeoutMs);
 }
 
 function attempt(host: Host, server: Endpoint, session: bigint, limitMs: number): Promise<Outcome> {

@@ -1,4 +1,5 @@
 /** The state of the active role: whether exactly one NameNode has it, serves clients, and would give it up promptly. */
+import { PROBE } from '../base/reachability.js';
 import { durationText } from '../base/duration.js';
 import { shellWord } from '../base/shell-word.js';
 import { conditionOf } from '../conditions/catalogue.js';
@@ -8,7 +9,7 @@ import { all, condition } from '../takeover/tree.js';
 import type { Cluster } from './cluster.js';
 import { CONDITIONS } from './conditions.js';
 import { activeDataNodeConcerns } from './data-nodes.js';
-import { CLIENTS, dueToDisk, holdProblems, linkProblems, restartStep } from './infrastructure.js';
+import { dueToDisk, holdProblems, linkProblems, restartStep } from './infrastructure.js';
 import { commitConcerns } from './journal.js';
 import { sessionConcerns, toAvoidFencing } from './meanings.js';
 import {
@@ -140,7 +141,7 @@ function holderDoubt(cluster: Cluster, holder?: RoleState, awaited?: RoleState):
   if (awaited !== undefined && cluster.service.electionUnreadable !== undefined && !hasLeader(cluster))
     return unverified('lock-mismatch', `${awaited.id} does not answer, and the lock could not be read`);
   const isPaused = holder?.state === 'paused';
-  if (holder === undefined || (!isPaused && linkProblems(cluster, CLIENTS, holder).every(isUsable))) return [];
+  if (holder === undefined || (!isPaused && linkProblems(cluster, PROBE, holder).every(isUsable))) return [];
   // What it has written cannot be checked.
   return unverified('edits-gap', `${holder.id} holds the lock but is ${isPaused ? 'paused' : 'unreachable'}`);
 }

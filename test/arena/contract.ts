@@ -5,10 +5,13 @@
 import { afterEach, describe, expect, test as plainTest } from 'vitest';
 import { actOn, undoAfter } from '../../src/arena/actions.js';
 import type { Arena } from '../../src/arena/arena.js';
-import { mappedRoles } from '../../src/base/cluster-map.js';
+import { expireSessions } from '../../src/arena/sessions.js';
+import { connectStringOf, mappedRoles } from '../../src/base/cluster-map.js';
 import { hasCode } from '../../src/base/errors.js';
 import { sleep } from '../../src/host/host.js';
 import { isSettled, rolesOf } from '../../src/observe/cluster-state.js';
+import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
+import { sessionText } from '../../src/zookeeper/server/session-id.js';
 
 const seen = (state, id) => rolesOf(state).find((role) => role.id === id);
 const other = (nameNode) => (nameNode === 'nn1' ? 'nn2' : 'nn1');
@@ -189,6 +192,30 @@ export function arenaContract(opened, drive = (work) => work()) {
           events.findLast(({ role, type }) => role === zkfc.id && type === 'ZooKeeperSessionChanged').to ===
           'connected',
       );
+    });
+
+    test("a client's session is listed, and expires through a cut against clients", async () => {
+      const client = new ZooKeeperClient(arena.client('client-session'), {
+        connectString: connectStringOf(arena.map),
+        sessionTimeoutMs: 30_000,
+      });
+      await client.connected(30_000);
+      const { lockHolder } = await arena.observe();
+      const sessions = await arena.sessions();
+      expect(sessions).toContainEqual(
+        expect.objectContaining({ id: client.sessionId, role: undefined, connectedTo: expect.stringMatching(/^zk/) }),
+      );
+      expect(sessions.find(({ id }) => id === BigInt(lockHolder.session))?.role).toMatch(/^zkfc/);
+
+      const id = sessionText(client.sessionId);
+      const cut = await arena.inflict({ type: 'cut', from: await arena.parties(['client']), to: ['*'] });
+      expect(await expireSessions(arena, ['client'])).toContainEqual({ of: 'session', id });
+      await until(
+        'the lock to be read with its old holder',
+        (state) => state.lockHolder?.session === lockHolder.session,
+      );
+      await arena.heal([cut.id]);
+      await happened('the client to notice', () => client.connection.over);
     });
 
     test('only a ZKFC has a session', async () => {

@@ -68,7 +68,7 @@ test.each<[string, readonly string[]]>([
   ['net halves m1,m', ['m1,m2', 'm1,m3']],
   ['net delay m1 m2 2', []],
   ['shell ', ['m1', 'm2', 'm3']],
-  ['expire ', ['zkfc1', 'zkfc2', 'active-zkfc', 'standby-zkfc']],
+  ['expire ', ['zkfc1', 'zkfc2', 'active-zkfc', 'standby-zkfc', 'client']],
   ['hold safe-mode ', ['nn1', 'nn2', 'active', 'standby']],
   ['heal ', ['f7']],
   ['status --name ', ['book', 'federated', 'masters']],

@@ -34,6 +34,12 @@ export interface LeaderContact {
   readonly answeredMs: number;
 }
 
+interface ListedSession {
+  readonly id: bigint;
+  readonly from?: string;
+  readonly connectedTo?: string;
+}
+
 export class SessionReader {
   readonly #lab: Lab;
   readonly #host: Host;
@@ -73,20 +79,21 @@ export class SessionReader {
     return sessions.sort((a, b) => b.ephemerals.length - a.ephemerals.length).slice(0, MAX_SESSIONS);
   }
 
-  /** Every session, with its client's address if it is connected. A local session is known only while it is. */
-  async addresses(
-    leader: PlannedRole,
-    others: readonly PlannedRole[],
-  ): Promise<ReadonlyMap<bigint, string | undefined>> {
+  /** Every session, without its times. A local session is known only while its client is connected. */
+  async list(leader: PlannedRole, others: readonly PlannedRole[]): Promise<readonly ListedSession[]> {
     const dump = await this.#command<Dump>(leader, 'dump');
     const lists = await Promise.all([leader, ...others].map((server) => this.#connections(server)));
-    const found = new Map<bigint, string | undefined>();
-    for (const id of Object.values(dump.expiry_time_to_session_ids ?? {}).flat()) found.set(BigInt(id), undefined);
-    for (const { session_id: id, remote_socket_address: from } of lists.flat())
-      found.set(BigInt(id), from.replace(/^.*\/|:\d+$/g, ''));
-    // A connection without a session.
-    found.delete(0n);
-    return found;
+    const global = Object.values(dump.expiry_time_to_session_ids ?? {}).flatMap((ids) =>
+      ids.map((id) => ({ id: BigInt(id) })),
+    );
+    const connected = lists.flat().map(({ session_id: id, remote_socket_address: address, server }) => ({
+      id: BigInt(id),
+      from: address.replace(/^.*\/|:\d+$/g, ''),
+      connectedTo: server,
+    }));
+    const byId = new Map([...global, ...connected].map((session) => [session.id, session]));
+    // A connection without a session has the id 0.
+    return [...byId.values()].filter(({ id }) => id !== 0n);
   }
 
   /** Empty for a server that does not answer. */

@@ -1,14 +1,14 @@
 /** Which roles the dashboard's client can reach. */
 import { holdsOn } from '../../base/fault-policy.js';
 import type { FaultInForce } from '../../base/fault.js';
-import { placeOf, reachOf, SHORT_TIMEOUT_MS, type Peer } from '../../base/reachability.js';
+import { placeOf, PROBE, reachOf, SHORT_TIMEOUT_MS, type Peer } from '../../base/reachability.js';
 import type { RoleStatus } from '../../cluster/status.js';
 
 const CLIENT: Peer = { id: 'client-dashboard' };
 
 /** Whether a network fault separates the role from everything outside the cluster. */
 export const isCutOff = (role: RoleStatus, faults: readonly FaultInForce[]): boolean =>
-  reachOf(faults, CLIENT, role) === 'no';
+  reachOf(faults, PROBE, role) === 'no';
 
 /** Whether a new client of this NameNode gets an answer. On an unreliable link, the last probe decides. */
 export function answersClients(role: RoleStatus, faults: readonly FaultInForce[]): boolean {

@@ -82,7 +82,8 @@ export function withTrail(arena: Arena, steps: TrailStep[], status: () => LabSta
     resume: onRoles('resume', (roles) => arena.resume(roles)),
     expireSession: onRole('expire', (role) => arena.expireSession(role)),
     // A drill cannot name a session either, because its ids differ.
-    expireSessionById: (id) => noted({ does: 'run', argv: [`expire ${id}`] }, () => arena.expireSessionById(id)),
+    expireSessionById: (session) =>
+      noted({ does: 'run', argv: [`expire ${session.id}`] }, () => arena.expireSessionById(session)),
     wipe: onRole('wipe', (role) => arena.wipe(role)),
     corrupt: onRole('corrupt', (role) => arena.corrupt(role)),
     dropSegment: onRole('dropSegment', (role) => arena.dropSegment(role)),

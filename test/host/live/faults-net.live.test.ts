@@ -1,6 +1,6 @@
 /** Each network fault between hosts on loopback: what passes, when, and what either end sees of the other. */
 import { createConnection } from 'node:net';
-import { expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Fault } from '../../../src/base/fault.js';
 import { SeededRandom } from '../../../src/base/prng.js';
 import type { Listener } from '../../../src/host/host.js';
@@ -14,6 +14,7 @@ const server = lab.host('nn1', 'm1', `${network}.1`);
 const near = lab.host('zkfc1', 'm1', `${network}.1`);
 const far = lab.host('zkfc2', 'm2', `${network}.2`);
 const outsider = lab.host('probe');
+const command = lab.host('zkcli');
 
 const accepted: End[] = [];
 const listener: Listener = await server.net.listen({ host: `${network}.1`, port: 0 }, (stream) => {
@@ -248,6 +249,49 @@ test('half-open: what is open stays silent, new ones are fine, the end resets th
   expect([client.over, peer.over]).toEqual(['CONNECTION_RESET', 'CONNECTION_RESET']);
   expect(fresh.client.over).toBeUndefined();
   fresh.client.stream.destroy();
+});
+
+describe('the party client', () => {
+  async function thirdParty() {
+    const socket = createConnection(listener.endpoint).on('error', () => {});
+    onTestFinished(() => void socket.destroy());
+    return { socket, peer: await peerOf(() => socket.localPort) };
+  }
+
+  test("a cut holds a third party's open connection and halab's own client, but no role or probe", async () => {
+    const [{ socket, peer }, own, role, probe] = [
+      await thirdParty(),
+      await pair(command),
+      await pair(),
+      await pair(outsider),
+    ];
+    expect([own, probe].map((each) => each.peer.stream.remote.host)).toEqual(['127.0.0.1', '127.0.0.1']);
+    await lab.inForce({ type: 'cut', from: ['client'], to: ['nn1'] });
+    socket.write('x');
+    for (const { client } of [own, role, probe]) say(client, 'x');
+    await until(() => role.peer.text === 'x' && probe.peer.text === 'x');
+    await pause(SILENCE_MS);
+    expect([peer.text, own.peer.text]).toEqual(['', '']);
+    await lab.inForce();
+    await until(() => peer.text === 'x' && own.peer.text === 'x');
+    for (const { client } of [own, role, probe]) client.stream.destroy();
+  });
+
+  test.each(['client', '*'])('the server delays a third party for a fault against %s', async (party) => {
+    const { socket, peer } = await thirdParty();
+    await lab.inForce({ type: 'delay', from: [party], to: ['nn1'], delayMs: 300 });
+    const sentMs = performance.now();
+    socket.write('x');
+    await until(() => peer.text === 'x');
+    expect(performance.now() - sentMs).toBeGreaterThanOrEqual(300);
+  });
+
+  test("the server leaves the delay of halab's own client to that client", async () => {
+    const { client, peer } = await pair(command);
+    await lab.inForce({ type: 'delay', from: ['client'], to: ['nn1'], delayMs: 300 });
+    expect([client.stream.isCarrying, peer.stream.isCarrying]).toEqual([true, false]);
+    client.stream.destroy();
+  });
 });
 
 test('a fault ends by itself', async () => {
