@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { expireSessions, sessionIdsOf } from '../../src/arena/sessions.js';
 import { connectStringOf } from '../../src/base/cluster-map.js';
+import { expireConnectedSession } from '../../src/cluster/expire-session.js';
+import type { Net } from '../../src/host/host.js';
 import { ZooKeeperClient } from '../../src/zookeeper/client/client.js';
 import { sessionText } from '../../src/zookeeper/server/session-id.js';
 import { inSmallCluster, type SmallCluster } from '../small-cluster.js';
@@ -44,11 +46,17 @@ test.each([sessionText, String, (id: bigint) => id.toString(16)])('an id ends on
 test("a session is closed through another server than its client's, which would let it reconnect first", () =>
   inSmallCluster({ quorum: 3 }, async (cluster) => {
     const client = await connect(cluster, 'client-1', 'q1:2181');
-    const closers: string[] = [];
-    const { world } = cluster.arena;
-    world.observe({ onEvent: (event) => event.type === 'SessionOpened' && closers.push(event.role) });
-    await expireSessions(cluster.arena, [String(client.sessionId)]);
-    expect(closers).toEqual(['zk2']);
+    const id = client.sessionId;
+    const asked: string[] = [];
+    const own = cluster.arena.client('arena');
+    const connectTo: Net['connect'] = (endpoint, ...rest) => {
+      asked.push(cluster.arena.map.hosts.find(({ name, address }) => [name, address].includes(endpoint.host)).name);
+      return own.net.connect(endpoint, ...rest);
+    };
+    const listed = (await cluster.arena.sessions()).find((each) => each.id === id);
+    const host = { ...own, net: { ...own.net, connect: connectTo } };
+    expect(await expireConnectedSession(host, cluster.arena.map, listed, 5000)).toBe(true);
+    expect(asked).toEqual(['q2']);
   }));
 
 test('client spares the sessions of the ZKFCs, also of one that is dead', () =>

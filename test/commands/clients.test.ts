@@ -1,5 +1,8 @@
 /** The commands for a client's tests, in a simulation: `status --wait`, and `client` as a target. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import type { Invocation } from '../../src/commands/command.js';
+import { addStatusCommands } from '../../src/commands/definitions/status.js';
+import { newProgram } from '../../src/commands/program.js';
 import { open, perform, run } from '../dashboard/sim/session.js';
 
 const fast = () => open({ profile: 'fast' });
@@ -32,9 +35,14 @@ test.for([
   expect(output).not.toContain('acknowledged a write');
 });
 
-test('status --wait refuses a real cluster', async () => {
-  const { exitCode, output } = await run(await fast(), 'status --wait --cluster /conf');
-  expect([exitCode, output]).toEqual([2, expect.stringContaining('never writes to a real cluster')]);
+test('status --wait refuses a real cluster before its implementation is loaded', async () => {
+  const load = vi.fn();
+  let invocation: Invocation;
+  const halab = newProgram((given) => void (invocation = given), {});
+  addStatusCommands(halab, { status: load, check: load });
+  halab.parse(['status', '--wait', '--cluster', '/conf'], { from: 'user' });
+  await expect(invocation()).rejects.toMatchObject({ code: 'USAGE', message: expect.stringContaining('never writes to a real cluster') });
+  expect(load).not.toHaveBeenCalled();
 });
 
 test('a fault against client stops clients, but neither the roles nor the probes', async () => {

@@ -119,7 +119,7 @@ export function prepare(words: Command, addCommands: AddCommands = addSimCommand
   let printed = '';
   const perform: Perform = (invocation, command) => {
     const { wait = '0' } = command.opts();
-    prepared = { isQuery: name === 'status' || (name === 'check' && wait === '0'), invocation };
+    prepared = { isQuery: ['status', 'check'].includes(name) && wait === '0', invocation };
   };
   const write = (text: string): void => {
     printed += text;
