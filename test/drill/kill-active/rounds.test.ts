@@ -5,6 +5,7 @@ import { drillLines, drillViewOf } from '../../../src/dashboard/drill-view.js';
 import { plainText } from '../../../src/dashboard/text.js';
 import { runKillRounds, type RoundsOptions } from '../../../src/drill/kill-active/rounds.js';
 import { roundsJson, roundsText } from '../../../src/drill/kill-active/text.js';
+import { failureLines, rowOf, seriesOf } from '../../../src/report/rounds.js';
 import { PLAIN_STYLE } from '../../../src/report/text-page.js';
 import { inSmallCluster, type SmallCluster } from '../../small-cluster.js';
 
@@ -82,6 +83,8 @@ describe('a budget for the outage', () => {
           { passed: true, maxOutageMs: 1500, withinMaxOutage: true },
         ],
       });
+      const rows = seen.rounds.map(({ run, result }) => rowOf(run, result.from));
+      expect(failureLines(seriesOf(rows, 2))).toEqual([expect.stringMatching(/^Round 1: .*budget of --max-outage/)]);
       expect(seen.text).toMatch(/^FAILED/);
       expect(seen.text).toMatch(/failed +the longest .*at most 1.5 s .*: 2[.\d]* s \(the budget of\s+--max-outage\)/s);
       await expectRestored(cluster);

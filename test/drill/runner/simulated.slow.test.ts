@@ -116,3 +116,17 @@ test.each([
   expect(result).toMatchObject({ verdict: 'passed', client: { lost: [] } });
   expect(actions).toContainEqual(expect.stringMatching(description));
 });
+
+test('client is a target of network faults and of expire, but not of a power loss', async () => {
+  const result = await run(`workload: {hdfs: {every: 50ms}, ensemble: {every: 50ms}}
+steps:
+  - {at: 200ms, net: {isolate: client}, for: 1s}
+  - {name: expiry, at: 2s, expire: client}
+  - {at: 3s, powerLoss: client, fails: not a process or a host}
+expect:
+  - {outage: {atLeast: 1s}}
+  - {event: SessionOpened, after: expiry, within: 2s}
+  - {failovers: {atMost: 0}}
+`);
+  expect(result).toMatchObject({ verdict: 'passed', client: { lost: [] } });
+});
