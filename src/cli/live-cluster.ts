@@ -1,7 +1,8 @@
 /** The selected lab, as the shared commands use it. Each part is loaded only by the command that needs it. */
 import { openLiveArena, type LiveArena } from '../arena/live.js';
 import { reviewScripts } from '../cluster/lab.js';
-import { labSeenBy } from '../cluster/plan/plan.js';
+import { envOf } from '../cluster/plan/plan.js';
+import { userName } from '../cluster/plan/surroundings.js';
 import { updateChoice } from '../cluster/script-review.js';
 import { labCommand } from '../cluster/state/lab-command.js';
 import { stateDir } from '../cluster/state/state-dir.js';
@@ -20,8 +21,7 @@ export function liveCluster(options: SharedOptions, use: Use = {}): Cluster & { 
     commandLine: (words) => labCommand(lab, words),
     status: arena.observe,
     probe: (timeoutMs) => arena.observe({ timeoutMs }),
-    waitForWritable: async (nameservice, timeoutMs) =>
-      (await import('../cluster/writable.js')).waitForWritable(labSeenBy(lab, nameservice), timeoutMs),
+    user: () => userName(envOf(lab)),
     async statusText(status, readiness): Promise<string> {
       const { statusText } = await import('../dashboard/status-text.js');
       return statusText(status, readiness, textStyle().width, {

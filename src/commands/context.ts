@@ -29,8 +29,8 @@ export interface Cluster {
   status(options: { readonly timeoutMs: number; readonly memory?: boolean }): Promise<LabStatus>;
   /** Asks the roles now. In a simulation, `status` and `arena.observe` return what the screen shows instead. */
   probe(timeoutMs: number): Promise<ClusterState>;
-  /** Resolves with the NameNode that has acknowledged a write. Rejects LabError `NOT_READY`. */
-  waitForWritable(nameservice: string, timeoutMs: number): Promise<string>;
+  /** The HDFS superuser. */
+  user(): string;
   statusText(status: LabStatus, readiness: Readiness): Promise<string>;
   /** Called before roles are started, which may run the user's scripts. */
   reviewScripts(): Promise<unknown>;

@@ -1,6 +1,6 @@
 /** The commands for a client's tests, in a simulation: `status --wait`, and `client` as a target. */
 import { expect, test, vi } from 'vitest';
-import type { Invocation } from '../../src/commands/command.js';
+import type { Perform } from '../../src/commands/command.js';
 import { addStatusCommands } from '../../src/commands/definitions/status.js';
 import { newProgram } from '../../src/commands/program.js';
 import { open, perform, run } from '../dashboard/sim/session.js';
@@ -37,11 +37,14 @@ test.for([
 
 test('status --wait refuses a real cluster before its implementation is loaded', async () => {
   const load = vi.fn();
-  let invocation: Invocation;
-  const halab = newProgram((given) => void (invocation = given), {});
+  const perform = vi.fn<Perform>();
+  const halab = newProgram(perform, {});
   addStatusCommands(halab, { status: load, check: load });
   halab.parse(['status', '--wait', '--cluster', '/conf'], { from: 'user' });
-  await expect(invocation()).rejects.toMatchObject({ code: 'USAGE', message: expect.stringContaining('never writes to a real cluster') });
+  await expect(perform.mock.calls[0][0]()).rejects.toMatchObject({
+    code: 'USAGE',
+    message: expect.stringContaining('never writes to a real cluster'),
+  });
   expect(load).not.toHaveBeenCalled();
 });
 

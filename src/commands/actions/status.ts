@@ -1,9 +1,11 @@
 /** `halab status` */
-import { mappedServices } from '../../base/cluster-map.js';
+import { mappedServices, seenBy } from '../../base/cluster-map.js';
 import { timeLimitMs } from '../../base/duration.js';
 import { damageWarning } from '../../base/file-damage.js';
 import { writableLimitMs } from '../../config/timer-allowance.js';
+import { writableNameNode } from '../../hdfs-client/write-probe.js';
 import { assessReadiness } from '../../readiness/assess.js';
+import { nameNodesOf } from '../../workload/writer.js';
 import type { Cluster, CommandContext, SharedOptions } from '../context.js';
 import { differingHostLines } from '../../readiness/differing-hosts.js';
 
@@ -38,6 +40,10 @@ export async function status(context: CommandContext, options: StatusOptions): P
 async function waitForWrites(cluster: Cluster, limitMs: number | undefined): Promise<PromiseSettledResult<string>[]> {
   const { arena } = cluster;
   const timeoutMs = limitMs ?? writableLimitMs(await arena.configuration());
-  const services = mappedServices(arena.map);
-  return Promise.allSettled(services.map(({ nameservice }) => cluster.waitForWritable(nameservice, timeoutMs)));
+  const options = { user: cluster.user(), timeoutMs, remedy: `See \`${cluster.commandLine('check')}\`.` };
+  return Promise.allSettled(
+    mappedServices(arena.map).map(({ nameservice }) =>
+      writableNameNode(arena.client('client-check'), nameNodesOf(seenBy(arena.map, nameservice)), options),
+    ),
+  );
 }

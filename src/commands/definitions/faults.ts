@@ -13,7 +13,8 @@ export const TARGETS =
   'Roles (nn1, jn2, zk3, zkfc1), hosts (m1), kinds of role (journalnode), or aliases: active, standby, active-zkfc, ' +
   'active-host, zk-leader, zk-follower, jn:minority, all';
 const PARTY =
-  'Roles, hosts or aliases, separated by commas (nn1,m2,zk-leader); client is every program outside the hosts, and * is every process';
+  'Roles, hosts or aliases, separated by commas (nn1,m2,zk-leader); ' +
+  'client is every program outside the hosts, and * is every process';
 const OTHER_PARTY = 'The other side, in the same form';
 const FOR = ['--for <duration>', 'Heal the fault after this time (20s, 2m)'] as const;
 const ONE_WAY = ['--one-way', 'Affect only traffic from <a> to <b>'] as const;
@@ -113,7 +114,8 @@ function processCommands(halab: HalabCommand): Commands<ProcessFault['type'] | '
       .description('Expire the ZooKeeper sessions of ZKFCs or clients')
       .argument(
         '<targets...>',
-        'ZKFCs (zkfc1, active-zkfc), session ids in hexadecimal or decimal (after -- if negative), or client for every session from outside the hosts',
+        'ZKFCs (zkfc1, active-zkfc), session ids in hexadecimal or decimal (after -- if negative), ' +
+          'or client for every session from outside the hosts',
       )
       .completes({ targets: 'session' })
       .example('halab expire active-zkfc', "Make the active NameNode's ZKFC lose the election lock")

@@ -6,7 +6,8 @@ import { clusterOption, selectsCluster } from './cluster.js';
 
 const TIMEOUT = 'Time limit for each process to respond (default: 1000; with --cluster, 5000)';
 const WAIT =
-  'First wait until an active NameNode acknowledges a write, and exit with 1 if none does (default: 60, more with long timers)';
+  'First wait until an active NameNode acknowledges a write, and exit with 1 if none does ' +
+  '(default: 60, more with long timers)';
 const DRY_RUN = 'With --cluster: list the addresses without contacting them';
 
 /** `real` has the implementations for `--cluster`, which a simulation refuses. */

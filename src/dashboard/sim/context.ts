@@ -4,9 +4,7 @@ import { LabError } from '../../base/errors.js';
 import { narrowed } from '../../base/event-json.js';
 import type { Cluster, CommandContext } from '../../commands/context.js';
 import { runKillRounds } from '../../drill/kill-active/rounds.js';
-import { writableNameNode } from '../../hdfs-client/write-probe.js';
 import { exitCodeFor } from '../../tools/shared/exit.js';
-import { nameNodesOf } from '../../workload/writer.js';
 import type { Scene } from '../scene.js';
 import { statusText } from '../status-text.js';
 
@@ -61,12 +59,7 @@ function simCluster({ arena, probing, user, scene, setLoaded }: Controls): Clust
     commandLine,
     status: async () => scene().history.status,
     probe: (timeoutMs) => probing.observe({ timeoutMs }),
-    waitForWritable: (_, timeoutMs) =>
-      writableNameNode(probing.client('client-check'), nameNodesOf(arena.map), {
-        user,
-        timeoutMs,
-        remedy: `See \`${commandLine('check')}\`.`,
-      }),
+    user: () => user,
     statusText: async (status, readiness) =>
       statusText(status, readiness, Infinity, { nowMs: scene().nowMs, commandLine }),
     reviewScripts: async () => {},

@@ -6,7 +6,7 @@ import type { Drill } from '../file/drill.js';
 
 const REASON = 'the budget of --max-outage';
 
-/** The drill with a second bound on each outage that it measures. It covers the whole run, as the reported outage does. */
+/** Adds a bound to each outage that the drill measures. It covers the whole run, as the reported outage does. */
 export function withBudget(drill: Drill, maxOutageMs: number | undefined): Drill {
   if (maxOutageMs === undefined) return drill;
   const rangeMs = { atLeast: undefined, atMost: maxOutageMs };

@@ -110,7 +110,7 @@ export async function runKillRounds(arena: Arena, request: RoundsRequest): Promi
   }
   const results = rounds.map(({ result }) => result);
   error ??= budgetError(results, maxOutageMs);
-  return { passed: error === undefined && results.every(({ passed }) => passed), rounds, error };
+  return { passed: error === undefined && rounds.every(({ result }) => result.passed), rounds, error };
 }
 
 const remedyOf = ({ commandLine }: RoundsOptions): string =>
