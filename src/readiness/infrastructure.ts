@@ -3,7 +3,7 @@ import { diskState, holdsOn, isUnresolved, staleSinceMs } from '../base/fault-po
 import { describeFault } from '../base/fault-text.js';
 import type { FaultInForce, HeldState } from '../base/fault.js';
 import { isQuorum } from '../base/quorum.js';
-import { latencyLevel, obstaclesOn, placeOf, PROBE } from '../base/reachability.js';
+import { latencyLevel, obstaclesOn, placeOf } from '../base/reachability.js';
 import type { Level, LinkUse, Peer } from '../base/reachability.js';
 import type { ConditionRef } from '../conditions/catalogue.js';
 import type { RoleState } from '../observe/cluster-state.js';
@@ -127,7 +127,7 @@ export function processProblems(cluster: Cluster, role: RoleState): Problems {
   }
   const known = [...held, ...keytabProblems(cluster, role)];
   if (known.length > 0) return known;
-  const links = newLink(cluster, PROBE, role);
+  const links = newLink(cluster, CLIENTS, role);
   // Roles on its own host may still reach it.
   if (links.some(hasFailed)) return having(links.filter(hasFailed), { level: 'unknown', phrase: UNREACHABLE });
   const evidence = `${id} did not answer${detail === '' ? '' : ` (${detail})`}.`;

@@ -1,5 +1,4 @@
 /** What a NameNode and its ZKFC report about their fitness to take over. */
-import { PROBE } from '../base/reachability.js';
 import { durationText } from '../base/duration.js';
 import { shellWord } from '../base/shell-word.js';
 import type { RoleState } from '../observe/cluster-state.js';
@@ -21,7 +20,7 @@ export const isObserver = ({ answers, haState }: RoleState): boolean => answers 
 export function stateProblems(cluster: Cluster, nameNode: RoleState): Problems {
   const { id, haState, answers } = nameNode;
   if (isDown(nameNode)) return [];
-  if (!answers) return having(newLink(cluster, PROBE, nameNode).filter(hasFailed), { phrase: UNREACHABLE });
+  if (!answers) return having(newLink(cluster, CLIENTS, nameNode).filter(hasFailed), { phrase: UNREACHABLE });
   const storage = storageProblems(cluster, nameNode);
   if (storage.length > 0 || haState === 'STANDBY') return storage;
   if (haState === undefined) return notObserved(nameNode, 'the HA state');
