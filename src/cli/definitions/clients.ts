@@ -54,10 +54,10 @@ export function addClientCommands(halab: HalabCommand): void {
   halab
     .command('conf')
     .group('clients')
-    .summary("Write client configuration for Apache's own programs")
+    .summary("Write configuration for Apache's clients and Prometheus")
     .description(
       "Write the core-site.xml, hdfs-site.xml, zoo.cfg and log4j.properties that Apache's own programs need to " +
-        'connect to the lab.',
+        'connect to the lab, and a prometheus.yml that scrapes it.',
     )
     .argument('<directory>', 'Directory to write them to')
     .jsonOption()

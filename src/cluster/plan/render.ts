@@ -13,11 +13,13 @@ import type { LoadedConfiguration } from '../../config/hadoop/load.js';
 import { suffixed } from '../../config/hadoop/nameservice.js';
 import { storageKeyOf } from '../../config/hadoop/storage-keys.js';
 import type { ZooFile } from '../../config/zoo.js';
+import { metricsOf } from '../../config/zookeeper/web-faces.js';
 import { makeDirectory } from '../../host/live/make-directory.js';
 import { portOn, shifted } from './port-shift.js';
 import type { Described } from './draft.js';
 import { isRealmKey, KERBEROS_SETTINGS, krb5Conf, REALM, type ClientCredentials } from './kerberos.js';
 import { hostOf, rolesOfPlan, type Lab, type PlannedHost } from './plan.js';
+import { SCRAPE_FILE, scrapeConfig } from './scrape-config.js';
 import { SHARED_ADDRESS, sharesAddress } from './shared-address.js';
 import { isPresent } from '../state/is-present.js';
 import { labCommand } from '../state/lab-command.js';
@@ -210,7 +212,7 @@ function isWrittenByConf(directory: string, name: string): boolean {
   return lines.every((line) => /^[^#!\s=]+=/.test(line) && !/^server\.[^=]*=(?!127\.)/.test(line));
 }
 
-/** Writes the site files, zoo.cfg where there are ZooKeepers, log4j.properties and hosts; returns their paths. */
+/** Writes the site files, zoo.cfg if there is one, log4j.properties, hosts and prometheus.yml; returns their paths. */
 export function renderClient(lab: Lab, described: Described, directory: string): readonly string[] {
   const isKerberized = lab.plan.kerberos !== undefined;
   const copies = isKerberized ? credentialCopies(lab, directory) : [];
@@ -234,6 +236,7 @@ export function renderClient(lab: Lab, described: Described, directory: string):
   ];
   // The user may have a file of this name, for dfs.hosts.
   if (!isUsers('hosts')) files.push(['hosts', hostsText(lab)]);
+  if (!isUsers(SCRAPE_FILE)) files.push([SCRAPE_FILE, scrapeConfig(lab, described)]);
   const paths = files.map(([name]) => join(directory, name));
   // A keytab or ticket cache cannot be marked, so its realm and the krb5.conf beside it show who wrote it.
   const isLabs = (path: string): boolean => isWrittenByConf(directory, KRB5_CONF) && textOf(path).includes(REALM);
@@ -331,6 +334,8 @@ export function zooText(lab: Lab, zoo: ZooFile, host: PlannedHost): string {
   // Hosts that share an address cannot share the port that is meant where none is written.
   if (host.portShift !== 0 && !zoo.properties.has('admin.serverPort'))
     lines.push(`admin.serverPort=${shifted(8080, host.portShift)}`);
+  const metrics = host.portShift === 0 || zoo.properties.has('metricsProvider.httpPort') ? undefined : metricsOf(zoo);
+  if (metrics !== undefined) lines.push(`metricsProvider.httpPort=${shifted(metrics.endpoint.port, host.portShift)}`);
   for (const [name, property] of zoo.properties) {
     const [key, value] = [escapeProperty(name).replace(/[ =:#!]/g, '\\$&'), escapeProperty(property.value)];
     if (key.startsWith('server.')) lines.push(`${key}=${readdress(value)}`);
