@@ -10,7 +10,7 @@ lesson: |
 steps:
   - name: blow
     at: 2s
-    disk: {slow: {on: [jn1, jn2], by: 700ms}}
+    disk: {slow: {on: jn:majority, by: 700ms}}
     for: 8s
 expect:
   - outage: {atLeast: 600ms, atMost: 7s}

@@ -9,7 +9,7 @@ workload: {hdfs: {}, ensemble: {}}
 steps:
   - name: blow
     at: 2s
-    kill: [zk-leader, zk-follower]
+    kill: [zk-leader, zk:minority]
     for: 10s
 expect:
   - event: ZooKeeperSessionChanged

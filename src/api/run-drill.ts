@@ -12,6 +12,7 @@ import { runSimulated } from '../drill/runner/simulated.js';
 import { openRecording } from '../recorder/recording.js';
 import type { Entry } from '../recorder/entry.js';
 import type { RunResult } from '../report/result.js';
+import { onCluster, type ClusterChoice } from './drill-cluster.js';
 import { runLive, stormSeedOf, type LiveOptions } from './drill-live.js';
 import { findDrill } from './drills.js';
 import type { RunDrillOptions } from './run-types.js';
@@ -36,25 +37,22 @@ export async function runDrill(nameOrFile: string, options: RunDrillOptions = {}
     throw new LabError('USAGE', "runDrill: the simulator cannot run Apache's daemons.", {
       remedy: 'Omit sim, or hadoop, zookeeper and kerberos.',
     });
-  const drill = ofNameservice(findDrill(nameOrFile), options.nameservice);
+  const cluster = {
+    topology: options.topology ?? undefined,
+    observers: options.observers ?? undefined,
+    nameservice: options.nameservice ?? undefined,
+  };
+  const drill = await onCluster(findDrill(nameOrFile), cluster, env);
   const simSeed = options.seed ?? drill.seed ?? 1;
   const seed = sim ? simSeed : stormSeedOf(drill, options.seed);
-  const repeat = repeatLine(nameOrFile, { ...runtimes, ns: options.nameservice, sim, seed });
+  const repeat = repeatLine(nameOrFile, { ...runtimes, ...cluster, ns: options.nameservice, sim, seed });
   const common = { ...options, runs, notice, repeat, env };
   return sim
     ? runInSimulator(drill, simSeed, common)
     : runLive(drill, { ...common, seed, runtimes, consent: { mode: scripts, warn: notice } });
 }
 
-/** In a federated cluster, the drill's nameservice runs alone. */
-export function ofNameservice(drill: Drill, nameservice: string | undefined): Drill {
-  if (nameservice === undefined) return drill;
-  const { overrides } = drill;
-  const hadoop = [...overrides.hadoop, ['dfs.internal.nameservices', nameservice] as const];
-  return { ...drill, overrides: { ...overrides, hadoop } };
-}
-
-interface Repeated extends RuntimeOptions {
+interface Repeated extends RuntimeOptions, Pick<ClusterChoice, 'topology' | 'observers'> {
   readonly ns?: string | undefined;
   readonly scripts?: string | undefined;
   readonly sim?: boolean | undefined;
@@ -63,9 +61,11 @@ interface Repeated extends RuntimeOptions {
 
 /** The command that repeats a run. */
 export function repeatLine(nameOrFile: string, options: Repeated = {}): string {
-  const { ns, scripts, sim, seed, hadoop, zookeeper, kerberos } = options;
+  const { topology, observers, ns, scripts, sim, seed, hadoop, zookeeper, kerberos } = options;
   const words = [
     nameOrFile.replace(/^-/, './-'),
+    ...(topology === undefined ? [] : ['--topology', topology]),
+    ...(observers === undefined ? [] : ['--observers', String(observers)]),
     ...(ns === undefined ? [] : ['--ns', ns]),
     ...(scripts === undefined ? [] : ['--scripts', scripts]),
     ...(hadoop === undefined ? [] : ['--hadoop', hadoop]),

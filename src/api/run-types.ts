@@ -15,6 +15,10 @@ export interface RunDrillOptions extends RuntimeOptions {
   readonly sim?: boolean;
   /** The seed of a simulated run or a live storm. Default: the drill's, otherwise 1 with `sim` and else random. */
   readonly seed?: number;
+  /** Run on this configuration directory or topology file. A bundled drill is adapted to it. */
+  readonly topology?: string;
+  /** As in `startLab`. */
+  readonly observers?: number;
   /** The nameservice of a federated cluster that the drill is about. */
   readonly nameservice?: string;
   /** Keep the live lab's data in this directory. */

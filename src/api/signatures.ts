@@ -68,6 +68,8 @@ export const FUNCTIONS = {
     options: optionsOf<RunDrillOptions>({
       sim: flag,
       seed: count,
+      topology: path,
+      observers: number,
       recordTo: path,
       kerberos: flag,
       ...stepped,

@@ -57,7 +57,7 @@ export async function openSimFiles(given: string | undefined, options: SimFilesO
       });
     const alone: Record<string, string> = names.length === 1 ? {} : { [NAMESERVICES]: ns };
     const drafted = names.length === 1 ? whole : await draftPlan(path, { ...overrides, keys: { hadoop: alone } });
-    const isCopied = changesCounts(shape) || shape.manualFailover === true;
+    const isCopied = changesCounts(shape) || shape.observers !== undefined || shape.manualFailover === true;
     const config = isCopied ? { hadoop: alone } : { hadoop: { ...shape.config, ...alone }, zoo: shape.zoo ?? {} };
     const profile = source?.profile ?? drafted.draft.profile;
     const replaced = replacedByProfile(profile, { topology, overridden: source?.setKeys ?? [] });

@@ -10,6 +10,7 @@ import { LabError } from '../base/errors.js';
 import { orElse } from '../base/or-else.js';
 import { BOOK_SERVER, quorumOf } from './plan/hadoop-conf.js';
 import { packageRoot } from '../config/package-root.js';
+import { recordObservers } from './plan/observer-option.js';
 import { selectFiles, type Selected } from './plan/select-files.js';
 import type { Origin } from './plan/user-places.js';
 import { withServersBeside } from './plan/zoo-for-lab.js';
@@ -51,6 +52,8 @@ export interface ClusterSource {
   readonly overrides: { readonly hadoop: Keys; readonly zoo: Keys; readonly unset: readonly string[] };
   /** The keys of `overrides` that come from --set. */
   readonly setKeys?: readonly string[];
+  /** How many of the NameNodes of a named topology start as observers, instead of what the topology says. */
+  readonly observers?: number;
   /** Leave the ZKFCs out of the topology. */
   readonly withoutZkfcs?: boolean;
 }
@@ -78,6 +81,7 @@ export function writeClusterFiles(drill: ClusterSource, into: string): string {
     copySite(site, copies[index]!, hadoopKeys, drill.overrides.unset, sourceOf),
   );
   writeFileSync(join(into, ORIGIN_FILE), resolve(base));
+  recordObservers(into, drill.observers);
 
   const zooKeys = [...counted.zoo, ...Object.entries(zoo), ...drill.overrides.zoo];
   if (files.shared !== undefined)

@@ -39,16 +39,21 @@ export function isDefaultCluster(path: string): boolean {
 
 /** `source` in this shape. The shape's settings override everything else. Throws LabError `USAGE`. */
 export function withShape<Source extends ClusterSource>(source: Source, shape: Shape): Source {
-  const { dataNodes = DEFAULT_COUNTS.dataNodes, observers = 0, manualFailover = false } = shape;
+  const { dataNodes = DEFAULT_COUNTS.dataNodes, nameNodes, observers, manualFailover = false } = shape;
+  checkRanges(shape);
+  // The user's files keep their NameNodes and their settings.
+  const marksObservers = observers !== undefined && !isDefaultCluster(topologyPathOf(source));
+  const counts = { nameNodes, dataNodes: shape.dataNodes, observers: marksObservers ? 0 : (observers ?? 0) };
   const { hadoop, zoo, unset } = source.overrides;
   const implied: Keys = [
     ...(dataNodes > 0 && dataNodes < DEFAULT_COUNTS.dataNodes ? [['dfs.replication', `${dataNodes}`] as const] : []),
-    ...(observers > 0 ? OBSERVER_READS : []),
+    ...(counts.observers > 0 ? OBSERVER_READS : []),
     ...(manualFailover ? [[AUTOMATIC_FAILOVER, 'false'] as const] : []),
   ];
   return {
     ...source,
-    topology: changesCounts(shape) ? counted(source, shape) : source.topology,
+    topology: changesCounts(counts) ? counted(source, counts) : source.topology,
+    ...(marksObservers && { observers }),
     overrides: {
       hadoop: [...hadoop, ...implied, ...pairs(shape.config)],
       zoo: [...zoo, ...pairs(shape.zoo)],
@@ -59,7 +64,7 @@ export function withShape<Source extends ClusterSource>(source: Source, shape: S
   };
 }
 
-function counted(source: ClusterSource, shape: Shape): ClusterTopology {
+function checkRanges(shape: Shape): void {
   for (const [option, what, least, most] of RANGES) {
     const given = shape[option] ?? least;
     if (!Number.isInteger(given) || given < least || given > most)
@@ -67,15 +72,18 @@ function counted(source: ClusterSource, shape: Shape): ClusterTopology {
         remedy: 'For another number, write a topology file: lab/guide/configuration.md#topology-files.',
       });
   }
+}
+
+function counted(source: ClusterSource, shape: Shape): ClusterTopology {
   const path = topologyPathOf(source);
   if (!isDefaultCluster(path))
     throw new LabError(
       'USAGE',
-      `The numbers of NameNodes, DataNodes and observers can be set only for the default cluster, and not for ${path}.`,
+      `The numbers of NameNodes and DataNodes can be set only for the default cluster, and not for ${path}.`,
       {
         remedy:
-          'Leave out the topology, or change its files: dfs.ha.namenodes lists the NameNodes, the workers file or ' +
-          'topology.yaml the DataNodes, and the key observers of topology.yaml counts the observers.',
+          'Leave out the topology, or change its files: dfs.ha.namenodes lists the NameNodes, and the workers file or ' +
+          'topology.yaml the DataNodes.',
       },
     );
   const base = source.topology.kind === 'counted' ? { dataNodes: 0, ...source.topology } : DEFAULT_COUNTS;

@@ -17,7 +17,7 @@ import { isWithin } from './directory/ownership.js';
 import { checkStillThere, mayReplace } from './moved-source.js';
 import { citingOriginals, reworded } from './plan/copy-places.js';
 import { bookTopology } from './plan/default-topology.js';
-import { rolesOfPlan, type Lab } from './plan/plan.js';
+import { rolesOfPlan, type Lab, type Plan } from './plan/plan.js';
 import { selectionOf, type Selected } from './plan/select-files.js';
 import { asText, changesFiles, hasSettings, type Shape, type StoredShape } from './plan/shape.js';
 import type { Origin } from './plan/user-places.js';
@@ -73,7 +73,7 @@ export async function reopenShaped<T>(
     ![pathOf(recorded), plan.source].includes(pathOf(request)) &&
     mayReplace(pathOf(recorded), pathOf(request));
   const stored = isMoved ? { ...recorded, topology: pathOf(request) } : recorded;
-  const difference = differenceOf(stored, request, plan.source);
+  const difference = differenceOf(stored, request, plan);
   if (difference !== undefined)
     throw new LabError('OTHER_TOPOLOGY', `The lab in ${dir} was created ${difference}.`, {
       remedy: secondLabOrWipe(lab),
@@ -144,20 +144,21 @@ function storedShape({ topology, profile, shape = {} }: Request): StoredShape {
   };
 }
 
-/** Completes "The lab was created ...", if the request contradicts it. `source` is the topology that it runs from. */
-function differenceOf(stored: StoredShape, request: Request, source: string): string | undefined {
+/** Completes "The lab was created ...", if the request contradicts it. */
+function differenceOf(stored: StoredShape, request: Request, plan: Plan): string | undefined {
   const { topology, shape = {} } = request;
   const path = pathOf(stored);
-  if (topology !== undefined && ![path, source].includes(pathOf(request))) return `from ${path}`;
+  if (topology !== undefined && ![path, plan.source].includes(pathOf(request))) return `from ${path}`;
+  const defaults = { ...DEFAULT_COUNTS, observers: plan.observers ?? 0 };
   const counts = [
     ['nameNodes', 'NameNodes'],
     ['dataNodes', 'DataNodes'],
     ['observers', 'observers'],
   ] as const;
   for (const [option, what] of counts) {
-    const [before, asked] = [stored[option] ?? DEFAULT_COUNTS[option], shape[option]];
-    if (asked === undefined || (option === 'observers' && asked === before)) continue;
-    if (!isDefaultCluster(path)) return `from ${path}, which determines its ${what}`;
+    const [before, asked] = [stored[option] ?? defaults[option], shape[option]];
+    if (asked === undefined) continue;
+    if (option !== 'observers' && !isDefaultCluster(path)) return `from ${path}, which determines its ${what}`;
     if (asked !== before) return `with another number of ${what}: ${before}, not ${asked}`;
   }
   const { manualFailover = false } = stored;

@@ -28,6 +28,17 @@ const TIMERS = [
 ];
 const FENCE_RETRIES = 'ha.failover-controller.graceful-fence.connection.retries';
 
+/** The keys that `timerAllowanceMs` counts. */
+export const FAILOVER_TIMERS: readonly string[] = [...TIMERS, FENCE_RETRIES, CONNECT_TIMEOUT, CONNECT_RETRY_INTERVAL];
+
+/** A role that returns can wait for each of these once. */
+const RETURN_TIMERS = [
+  'dfs.ha.log-roll.period',
+  'dfs.ha.tail-edits.period',
+  'dfs.heartbeat.interval',
+  'dfs.namenode.safemode.extension',
+];
+
 /** Some sites disable a timeout with a huge value, and a run must still end. */
 const MAX_ALLOWANCE_MS = 900_000;
 
@@ -49,3 +60,17 @@ export function timerAllowanceMs(conf: Configuration, assumed: Profile): number 
 
 /** The default limit of a wait for a NameNode that accepts writes: one minute with the timers of the fast profile. */
 export const writableLimitMs = (conf: Configuration): number => 60_000 + timerAllowanceMs(conf, 'fast');
+
+/** The allowance over the fast profile for a failover, and for the return of the roles that failed. */
+export function recoveryAllowanceMs(conf: Configuration): number {
+  const returnMs = RETURN_TIMERS.reduce(
+    (sum, key) =>
+      sum +
+      Math.max(
+        0,
+        orElse(() => conf.getTimeMs(key), 0),
+      ),
+    0,
+  );
+  return Math.min(timerAllowanceMs(conf, 'fast') + returnMs, MAX_ALLOWANCE_MS);
+}

@@ -2,6 +2,7 @@
 import { durationText } from '../base/duration.js';
 import { notTestedLines, stubGaps, type NotTested } from '../base/not-tested.js';
 import { outsideLines, type OutsideCommand } from '../report/outside.js';
+import { adaptationLines } from '../report/outcome.js';
 import type { RunResult } from '../report/result.js';
 import { plural } from '../report/words.js';
 
@@ -11,6 +12,8 @@ export class Tally {
   failed = 0;
   /** Of simulated runs, which end in any order, that of the lowest seed. */
   first: RunResult | undefined;
+  /** The same for all runs. */
+  adapted: RunResult['adapted'];
   #kind = 'live';
   #openOutages = 0;
   #notChecked = 0;
@@ -25,6 +28,7 @@ export class Tally {
   add(result: RunResult): void {
     const { mode, client, verdict, seed = 0 } = result;
     this.runs++;
+    this.adapted = result.adapted;
     this.#outside.push(...(result.outside ?? []));
     this.#notTested = stubGaps([...this.#notTested, ...(result.notTested ?? [])]).notTested ?? [];
     this.#notChecked += result.notChecked?.filter(({ of }) => of === 'expectation').length ?? 0;
@@ -36,7 +40,7 @@ export class Tally {
     if (this.first === undefined || (mode === 'sim' && seed < (this.first.seed ?? 0))) this.first = result;
   }
 
-  /** One line. */
+  /** One line, and below it what was changed for the user's files. */
   get text(): string {
     const outages = this.#outagesMs.toSorted((a, b) => a - b);
     const spread =
@@ -52,6 +56,7 @@ export class Tally {
     const skipped = this.#notChecked === 0 ? '' : `; ${plural(this.#notChecked, 'expectation')} not checked`;
     const runs = `${this.runs} ${this.#kind} ${this.runs === 1 ? 'run' : 'runs'}`;
     const gaps = [...outsideLines(this.#outside), ...notTestedLines(this.#notTested)];
-    return [`${this.drill}: ${runs}, ${verdict}${spread}${open}${skipped}`, ...gaps].join('; ');
+    const line = [`${this.drill}: ${runs}, ${verdict}${spread}${open}${skipped}`, ...gaps].join('; ');
+    return [line, ...adaptationLines(this.adapted)].join('\n  ');
   }
 }

@@ -141,6 +141,12 @@ function casesOf(run: ReportedRun): readonly Case[] {
       skipped: true,
       reason: `not checked: ${reason}`,
     })),
+    ...(run.adapted?.leftOut ?? []).map(({ text, line, reason }) => ({
+      name: `line ${line}: ${text}`,
+      atMs: durationMs,
+      skipped: true,
+      reason: `left out: ${reason}`,
+    })),
     ...stubCases(run, durationMs),
     ...violations.map(({ check, atMs, message }) => ({
       name: `invariant ${check}`,

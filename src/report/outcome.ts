@@ -3,7 +3,7 @@ import { durationText } from '../base/duration.js';
 import { notTestedLines } from '../base/not-tested.js';
 import type { RunMeta } from '../recorder/run-file.js';
 import { outsideLines } from './outside.js';
-import type { ClientView, NotChecked, RunResult, SafeModePeriod, WriteCounts } from './result.js';
+import type { Adaptation, ClientView, NotChecked, RunResult, SafeModePeriod, WriteCounts } from './result.js';
 import { outageLines } from './run-outages.js';
 import { momentText, PHASE_WORDS, plural } from './words.js';
 import type { Failover } from '../account/failover.js';
@@ -149,6 +149,11 @@ export function safeModeText({ nameNode, fromMs, toMs }: SafeModePeriod): string
   return `${nameNode} from ${momentText(fromMs)} s${end}`;
 }
 
+export function adaptationLines(adapted: Adaptation | undefined): readonly string[] {
+  const { notes = [], leftOut = [] } = adapted ?? {};
+  return [...notes, ...leftOut.map(({ text, reason }) => `Left out: ${text}; ${reason}.`)];
+}
+
 /** Sentences that accompany the figures in HTML and Markdown. */
 export function remarks(result: RunResult): readonly string[] {
   const { client, safeMode = [] } = result;
@@ -156,6 +161,7 @@ export function remarks(result: RunResult): readonly string[] {
   return [
     ...replacedLines(result.profile, result.replacedByProfile),
     ...notTestedLines(result.notTested),
+    ...adaptationLines(result.adapted),
     ...outageLines(result).map((line) => `Outage: ${line}.`),
     ...lossCauseTexts(result),
     openOutageText(result),

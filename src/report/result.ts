@@ -34,6 +34,20 @@ export interface NotChecked {
   readonly reason: string;
 }
 
+/** An expectation of a bundled drill that does not apply to the user's files. It does not change the verdict. */
+export interface LeftOut {
+  readonly text: string;
+  readonly line: number;
+  readonly reason: string;
+}
+
+/** How a bundled drill was changed for the user's files. */
+export interface Adaptation {
+  readonly leftOut: readonly LeftOut[];
+  /** Sentences about its time limits and its settings. */
+  readonly notes: readonly string[];
+}
+
 export interface StepResult {
   readonly index: number;
   readonly text: string;
@@ -141,6 +155,8 @@ export interface RunResult extends RunMeta, StubGaps {
   readonly violations: readonly Violation[];
   /** Present if it is not empty, or a role is one of Apache's daemons. These are not among `expectations`. */
   readonly notChecked?: readonly NotChecked[];
+  /** Present if a bundled drill ran on the user's files. */
+  readonly adapted?: Adaptation;
   /** If a storm drew faults: the text of a drill file that lists them. */
   readonly replay?: string;
   readonly command?: TestedCommand;

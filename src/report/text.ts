@@ -59,6 +59,7 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
   if (result.error !== undefined && state !== 'running') page.paragraph('', result.error);
   for (const line of [...replacedLines(result.profile, result.replacedByProfile), ...notTestedLines(result.notTested)])
     page.paragraph('', [line, 'warn']);
+  for (const note of result.adapted?.notes ?? []) page.paragraph('', note);
   for (const remark of [openOutageText(result), uncountedText(result)])
     if (remark !== undefined) page.paragraph('', remark);
   for (const note of notes) page.paragraph('note: ', note);
@@ -67,6 +68,8 @@ export function plainReport(result: RunResult, notes: readonly string[] = [], op
     page.paragraph([index === 0 ? '  cause     ' : '  exposed   ', 'warn'], text);
   for (const { of, text, reason } of result.notChecked ?? [])
     if (of === 'expectation') page.paragraph(['  not checked  ', 'warn'], `${text}: ${reason}`);
+  for (const { text, reason } of result.adapted?.leftOut ?? [])
+    page.paragraph(['  left out  ', 'warn'], `${text}: ${reason}`);
   addCommand(page, result, verbose);
   for (const [name, text] of outsideFacts(result.outside)) page.paragraph([name.padEnd(11), 'warn'], text);
   for (const [index, failover] of failovers.entries())
@@ -157,7 +160,8 @@ function checksText(result: RunResult, skipped: number): string | undefined {
       ...(skipped === 0 ? [] : [`${plural(skipped, 'expectation')} not checked`]),
     ].join(', ');
   const passed = `${expectations.filter(({ held }) => held).length} of ${plural(total, 'expectation')} passed`;
-  const rest = skipped === 0 ? '' : `, ${skipped} not checked`;
+  const leftOut = result.adapted?.leftOut.length ?? 0;
+  const rest = `${skipped === 0 ? '' : `, ${skipped} not checked`}${leftOut === 0 ? '' : `, ${leftOut} left out`}`;
   return `${passed}${rest}, ${plural(violations.length, 'invariant violation')}`;
 }
 

@@ -47,7 +47,9 @@ test.concurrent.for(CASES)('$name', async ({ name, strike }, { onTestFinished })
     ['active', 'standby', 'active-zkfc', 'zk-leader'].map(async (target) => (await arena.resolve([target]))[0]),
   );
   const beganMs = performance.now();
-  await strike({ arena, active, standby, zkfc, leader: () => leader } as never);
+  // The prediction calls the ZKFC as the simulator's superuser, whom a live lab does not know.
+  if (name === 'graceful-failover') await arena.command(['hdfs', 'haadmin', '-failover', active!.id, standby!.id]);
+  else await strike({ arena, active, standby, zkfc, leader: () => leader } as never);
   const firstMs = new Map<string, number>();
   while (performance.now() < beganMs + WATCH_MS) {
     for (const alert of await prometheus.firing())

@@ -3,7 +3,8 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ofNameservice, repeatLine, runInSimulator } from '../../api/run-drill.js';
+import { onCluster, type ClusterChoice } from '../../api/drill-cluster.js';
+import { repeatLine, runInSimulator } from '../../api/run-drill.js';
 import { wholeNumber } from '../../api/arguments.js';
 import { LabError } from '../../base/errors.js';
 import { checkOptionLimit } from '../../base/limits.js';
@@ -139,6 +140,8 @@ export interface RunOptions extends PlaceOptions, ScriptOptions, ConfinementOpti
   readonly jobs?: string;
   readonly record?: boolean;
   readonly verbose?: boolean;
+  readonly topology?: string;
+  readonly observers?: number;
   readonly ns?: string;
   readonly existing?: boolean;
   readonly yes?: boolean;
@@ -156,18 +159,24 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
         other === 'sim' ? "The simulator runs only halab's own roles." : 'An existing lab keeps its own runtimes.',
     });
   const lab = options.existing === true ? selectedLab(options, { destroys: options.yes === true }) : undefined;
-  const chosen = expandDrillSets(names).map((name) => ({
-    name,
-    drill: ofNameservice(findDrill(name), lab === undefined ? options.ns : undefined),
-    lab,
-    consent: consentOf(options),
-  }));
+  const wanted = expandDrillSets(names).map((name) => ({ name, drill: findDrill(name) }));
   const runs = wholeNumber('--runs', options.runs, 1);
-  checkOptionLimit('runs', chosen.length * runs, `--runs ${options.runs}`);
-  const isOne = chosen.length * runs === 1;
+  checkOptionLimit('runs', wanted.length * runs, `--runs ${options.runs}`);
+  const isOne = wanted.length * runs === 1;
+  const chosen: Live[] = [];
+  const refused = new Refused(names);
+  for (const { name, drill } of wanted) {
+    try {
+      const placed = lab === undefined ? await onCluster(drill, clusterIn(options), commandEnv()) : drill;
+      chosen.push({ name, drill: placed, lab, consent: consentOf(options) });
+    } catch (error) {
+      if (isOne) throw error;
+      refused.add(name, error, options);
+    }
+  }
   const seed = seedIn(options);
   if (options.sim !== true) {
-    if (seed !== undefined && !chosen.some(({ drill }) => drawsFaults(drill)))
+    if (seed !== undefined && !wanted.some(({ drill }) => drawsFaults(drill)))
       throw new LabError('USAGE', '--seed applies only to simulated runs and to drills with random faults', {
         remedy: 'add --sim',
       });
@@ -176,10 +185,10 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
       throw new LabError('USAGE', '--dir keeps the lab of one live run', {
         remedy: 'Omit it, or run a single drill once.',
       });
-    return relayingQuestions(() => liveRuns(chosen, runs, options, names));
+    return relayingQuestions(() => liveRuns(chosen, runs, options, refused));
   }
   for (const { drill } of chosen) checkSimulable(drill);
-  for (const { drill } of chosen) await warnOfEnvFiles(drill);
+  for (const { drill } of options.topology === undefined ? chosen : chosen.slice(0, 1)) await warnOfEnvFiles(drill);
   if (isOne) return one(chosen[0]!, seed ?? chosen[0]!.drill.seed ?? 1, options);
   const files = mkdtempSync(join(tmpdir(), 'halab-drill-'));
   try {
@@ -189,9 +198,35 @@ export async function runDrillCommand(names: readonly string[], options: RunOpti
       topology: writeClusterFiles(drill, join(files, String(index))),
       seed: seed ?? drill.seed ?? 1,
     }));
-    return await many(simulated, runs, options);
+    return await many(simulated, runs, options, refused);
   } finally {
     rmSync(files, { recursive: true, force: true });
+  }
+}
+
+const clusterIn = ({ topology, observers, ns }: RunOptions): ClusterChoice => ({
+  topology,
+  observers,
+  nameservice: ns,
+});
+
+/** The drills that could not run. One fails the command if it was named, and not only part of a set. */
+class Refused {
+  readonly list: NotRun[] = [];
+  hasNamed = false;
+  readonly #named: readonly string[];
+
+  constructor(named: readonly string[]) {
+    this.#named = named;
+  }
+
+  /** Rethrows an error that is not a refusal. */
+  add(name: string, error: unknown, { json }: Json): NotRun {
+    const notRun = notRunOf(error);
+    this.list.push(notRun);
+    this.hasNamed ||= this.#named.includes(name);
+    if (json === true) printJson({ ...notRun, verdict: 'not-run' });
+    return notRun;
   }
 }
 
@@ -225,16 +260,9 @@ function printReport(result: RunResult, options: RunOptions, lab?: Lab): void {
   printPage(plainReport(result, [], { style: textStyle(), verbose, show }));
 }
 
-/** One after the other, whatever becomes of one. A refused drill fails the command if `named` has it by its name. */
-async function liveRuns(
-  chosen: readonly Live[],
-  runs: number,
-  options: RunOptions,
-  named: readonly string[],
-): Promise<number> {
+/** One after the other, whatever becomes of one. */
+async function liveRuns(chosen: readonly Live[], runs: number, options: RunOptions, refused: Refused): Promise<number> {
   const tallies: Tally[] = [];
-  const notRun: NotRun[] = [];
-  let isIncomplete = false;
   for (const each of chosen) {
     const tally = new Tally(each.drill.name);
     try {
@@ -244,19 +272,12 @@ async function liveRuns(
       }
       tallies.push(tally);
     } catch (error) {
-      const refused = notRunOf(error);
-      notRun.push(refused);
-      isIncomplete ||= named.includes(each.name);
-      if (options.json === true) printJson({ ...refused, verdict: 'not-run' });
-      else notice(`  not run: ${refused.reason}`);
+      const { reason } = refused.add(each.name, error, options);
+      if (options.json !== true) notice(`  not run: ${reason}`);
     }
   }
-  if (options.json !== true) {
-    for (const tally of tallies) print(tally.text);
-    for (const { drill, reason } of notRun) print(`${drill}: not run: ${reason}`);
-  }
-  const code = endOf(tallies, options, notRun.length);
-  return isIncomplete || tallies.length === 0 ? Exit.FAILED : code;
+  if (options.json !== true) for (const tally of tallies) print(tally.text);
+  return endOf(tallies, options, refused);
 }
 
 async function live({ name, drill, consent, lab }: Live, options: RunOptions, run = 0): Promise<RunResult> {
@@ -308,7 +329,12 @@ async function one({ name, drill }: Chosen, seed: number, options: RunOptions): 
 const FAILURES_TOLD = 10;
 
 /** All drills share the threads, and what V8 has learnt in them. Each is told when its last run has ended. */
-async function many(simulated: readonly Simulated[], runs: number, options: RunOptions): Promise<number> {
+async function many(
+  simulated: readonly Simulated[],
+  runs: number,
+  options: RunOptions,
+  refused: Refused,
+): Promise<number> {
   const threads =
     options.jobs === undefined
       ? Math.max(1, availableParallelism() - 1)
@@ -317,21 +343,28 @@ async function many(simulated: readonly Simulated[], runs: number, options: RunO
   const jobs = simulated.flatMap(({ name, drill, topology, seed: first }) =>
     Array.from({ length: runs }, (_, index) => {
       const seed = first + index;
-      return { file: drill.file, topology, seed, repeat: repeatLine(name, { ...options, seed }) };
+      return {
+        file: drill.file,
+        cluster: clusterIn(options),
+        topology,
+        seed,
+        repeat: repeatLine(name, { ...options, seed }),
+      };
     }),
   );
   let shown = performance.now();
   const onResult = (result: RunResult, { topology }: { readonly topology: string }): void => {
     const tally = tallies.get(topology)!;
     tally.add(result);
-    const { drill, failed, first } = tally;
+    const { drill, failed, first, adapted } = tally;
     if (tally.runs < runs) {
       // A thousand runs take minutes: who waits can look into a failure meanwhile.
       if (result.verdict !== 'passed' && failed <= FAILURES_TOLD) notice(`failed: ${result.repeat}`);
       if (performance.now() - shown < 2000) return;
       shown = performance.now();
       notice(`${drill}: ${tally.runs} of ${runs} runs, ${failed} failed`);
-    } else if (options.json === true) printJson({ drill, runs, passed: runs - failed, failed, first: first ?? null });
+    } else if (options.json === true)
+      printJson({ drill, runs, passed: runs - failed, failed, first: first ?? null, adapted });
     else {
       print(tally.text);
       if (first !== undefined) printReport(first, options);
@@ -344,11 +377,13 @@ async function many(simulated: readonly Simulated[], runs: number, options: RunO
         const how = { repeat: job.repeat, runs: runsDir(placeOf(options, commandEnv())), name: options.name, notice };
         onResult(await runInSimulator(drill, job.seed, how), job);
       }
-  } else await runSeeds(jobs, threads, onResult);
-  return endOf([...tallies.values()], options);
+  } else if (jobs.length > 0) await runSeeds(jobs, threads, onResult);
+  return endOf([...tallies.values()], options, refused);
 }
 
-function endOf(tallies: readonly Tally[], { json }: Json, notRun = 0): number {
+function endOf(tallies: readonly Tally[], { json }: Json, refused: Refused): number {
+  if (json !== true) for (const { drill, reason } of refused.list) print(`${drill}: not run: ${reason}`);
+  const notRun = refused.list.length;
   const bad = tallies.filter(({ failed }) => failed > 0).map(({ drill }) => drill);
   const total = tallies.length + notRun;
   const counts = [
@@ -356,5 +391,5 @@ function endOf(tallies: readonly Tally[], { json }: Json, notRun = 0): number {
     ...(bad.length === 0 ? [] : [`${bad.length} failed: ${bad.join(', ')}`]),
   ];
   if (total > 1 && json !== true) print(`\n${total} drills, ${counts.join(', ') || 'all passed'}`);
-  return bad.length === 0 ? Exit.OK : Exit.FAILED;
+  return bad.length === 0 && tallies.length > 0 && !refused.hasNamed ? Exit.OK : Exit.FAILED;
 }

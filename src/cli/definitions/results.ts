@@ -4,7 +4,7 @@ import { SCRIPT_MODES } from '../../base/user-script.js';
 import { PROFILES } from '../../config/profile.js';
 import type { HalabCommand } from '../../commands/command.js';
 import { addKillActiveCommand, NAMESERVICE } from '../../commands/definitions/kill-active.js';
-import { addRuntimeOptions, addShapeOptions, KERBEROS_OPTION } from './shape.js';
+import { addRuntimeOptions, addShapeOptions, KERBEROS_OPTION, OBSERVERS_OPTION, wholeNumber } from './shape.js';
 import { property } from '../../commands/values.js';
 
 const RUN = "A run's id or its prefix, a drill's name (its newest run), or latest";
@@ -206,11 +206,15 @@ function addDrillCommands(halab: HalabCommand): void {
       '<drills...>',
       'Drill names or files, run in order, or a set: all (those that need no Java), clients, kerberos',
     )
+    .option('--topology <topology>', 'Run on this configuration directory or topology file, with its own timers')
+    .option(...OBSERVERS_OPTION, wholeNumber)
     .option('--sim', 'Run in the simulator, in virtual time')
     .addOption(
-      new Option('--existing', 'Run on the running lab, with its own settings, and heal it afterwards').conflicts(
+      new Option('--existing', 'Run on the running lab, with its own settings, and heal it afterwards').conflicts([
         'sim',
-      ),
+        'topology',
+        'observers',
+      ]),
     )
     .option('--yes', 'With --existing: do not ask before steps that may destroy data')
     .option('--ns <nameservice>', `${NAMESERVICE}; a temporary lab starts no others`)
@@ -229,6 +233,7 @@ function addDrillCommands(halab: HalabCommand): void {
       dir: 'Keep the lab and the recording in this directory; with --existing, the lab to use',
     })
     .example('halab drill run kill-active', 'Run a drill with real processes')
+    .example('halab drill run all --sim --topology ./conf', 'Simulate every drill on your files')
     .example('halab drill run kill-active --existing', 'Run it on the lab that is running')
     .example('halab drill run kill-active --hadoop 3.5.0 --zookeeper 3.9.7', "Run it on Apache's own daemons")
     .example('halab drill run kill-active --sim --runs 100', 'Simulate it with 100 seeds')

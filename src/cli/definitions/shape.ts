@@ -24,12 +24,17 @@ export const KERBEROS_OPTION = [
   "Secure the cluster with the lab's own KDC; implies --hadoop 3.5.0",
 ] as const;
 
+export const OBSERVERS_OPTION = [
+  '--observers <n>',
+  'Number of observers: the last NameNodes of your files, or further ones in the default cluster',
+] as const;
+
 /** Those that apply to a simulated cluster too. */
 export function addClusterOptions(command: HalabCommand): HalabCommand {
   return command
     .option('--namenodes <n>', 'Number of NameNodes that can become active (default: 2)', wholeNumber)
     .option('--datanodes <n>', 'Number of DataNodes (default: 3)', wholeNumber)
-    .option('--observers <n>', 'Number of further NameNodes that serve reads as observers', wholeNumber)
+    .option(...OBSERVERS_OPTION, wholeNumber)
     .option('--manual-failover', 'Run without ZKFCs, and make the first NameNode active')
     .option('--set <key=value>', 'Override a Hadoop property or a key of zoo.cfg; can be repeated', property);
 }

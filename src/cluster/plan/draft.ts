@@ -39,6 +39,7 @@ import { withSameHosts } from './same-hosts.js';
 import { withShortNames } from './short-names.js';
 import { readForLab, serverConfig, type Surroundings } from './zoo-for-lab.js';
 import { withNameNodeOrder } from './name-node-order.js';
+import { withRecordedObservers } from './observer-option.js';
 import { citingOriginals, reworded } from './copy-places.js';
 import type { Plan, PlannedHost } from './plan.js';
 
@@ -127,7 +128,8 @@ async function draftFiles(path: string, overrides: DraftOverrides): Promise<Draf
   const { cluster, ensemble } = described;
   const compose = overrides.projects?.find((project) => isProjectOf(project, cluster)) ?? before?.compose;
   const derived = given === undefined ? dataNodeHosts(cluster, before, compose) : undefined;
-  const listed = given ?? deriveTopology(hadoopDir, cluster.nameservices, ensemble, files, derived!.hosts);
+  const found = given ?? deriveTopology(hadoopDir, cluster.nameservices, ensemble, files, derived!.hosts);
+  const listed = withRecordedObservers(found, hadoopDir, cluster);
   const { topology, warnings } = withShortNames(listed, described, (given ?? before)?.hosts ?? []);
   const planned = draftOf({ ...topology, name: overrides.name ?? topology.name, profile }, described);
   const ordered = withNameNodeOrder(given === undefined ? withDataNodeIds(planned, before) : planned, cluster, before);

@@ -3,13 +3,16 @@ import type { Profile } from '../../config/profile.js';
 
 export type Settings = Readonly<Record<string, string | number | boolean>>;
 
-/** What the lab writes into its own copy of the configuration. The counts apply to the default cluster only. */
+/** What the lab writes into its own copy of the configuration. Only the default cluster can get more roles. */
 export interface Shape {
   /** NameNodes that can become active, from 2 to 9. Default: 2. */
   readonly nameNodes?: number | undefined;
   /** DataNodes, from 0 to 32. Fewer than 3 also lower `dfs.replication`. Default: 3. */
   readonly dataNodes?: number | undefined;
-  /** Further NameNodes that start as observers, from 0 to 9. Clients of `confDir` read from them. Default: 0. */
+  /**
+   * NameNodes that start as observers, from 0 to 9. The default cluster gets further ones, and clients of `confDir`
+   * read from them. In your own files, they are the last of each nameservice. Default: 0, or as the topology says.
+   */
   readonly observers?: number | undefined;
   /** Run without automatic failover. The start makes the first NameNode active. */
   readonly manualFailover?: boolean | undefined;
@@ -55,7 +58,7 @@ export const changesCounts = ({ nameNodes, dataNodes, observers = 0 }: Shape): b
 export const hasSettings = ({ config, zoo }: Shape): boolean => Object.keys({ ...config, ...zoo }).length > 0;
 
 export const changesFiles = (shape: Shape): boolean =>
-  changesCounts(shape) || shape.manualFailover === true || hasSettings(shape);
+  changesCounts(shape) || shape.observers !== undefined || shape.manualFailover === true || hasSettings(shape);
 
 export const asText = (settings: Settings = {}): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, String(value)]));

@@ -10,6 +10,7 @@ import { refuseNewerFormat } from '../../base/stored-format.js';
 import type { ClusterTopology } from '../../cluster/cluster-files.js';
 import { PROFILES, type Profile } from '../../config/profile.js';
 import { readYaml, type ParsedYaml, type YamlErrorFactory } from '../../config/yaml.js';
+import type { Adaptation } from '../../report/result.js';
 import { expectations, type Expectation } from './expect.js';
 import {
   attempt,
@@ -55,6 +56,14 @@ export interface DrillWorkload {
   readonly ensemble: { readonly everyMs: number } | undefined;
 }
 
+/** How a bundled drill runs on the user's files (own-files/adapt.ts). */
+export interface Adapted extends Adaptation {
+  /** How long the drill's clock may stand still after each step. 0: its time limits apply. */
+  readonly graceMs: number;
+  /** A command names the standby, so `$standby` means only the first of several. */
+  readonly choosesStandby: boolean;
+}
+
 export interface Drill extends ReplacedKeys {
   /** The file, as messages name it. */
   readonly file: string;
@@ -64,6 +73,9 @@ export interface Drill extends ReplacedKeys {
   readonly title: string;
   readonly lesson: string;
   readonly topology: ClusterTopology;
+  /** As in `ClusterSource`. */
+  readonly observers?: number;
+  readonly adapted?: Adapted;
   readonly overrides: {
     readonly hadoop: readonly (readonly [string, string])[];
     readonly zoo: readonly (readonly [string, string])[];

@@ -3,7 +3,7 @@ import { dirname, isAbsolute, join } from 'node:path';
 import { Document, isCollection, isScalar, visit, type YAMLMap, type YAMLSeq } from 'yaml';
 import { LabError } from '../../base/errors.js';
 import { readYaml } from '../../config/yaml.js';
-import type { Drill } from './drill.js';
+import { isBundledCluster, type Drill } from './drill.js';
 import { writePlannedFault, type PlannedFault, type StormAction } from './storm.js';
 import { hideSecrets } from './shown-drill.js';
 
@@ -43,9 +43,12 @@ export function replayOf(
     return step;
   });
   if (seed !== undefined) document.set('seed', String(seed));
-  const topology = document.get('topology');
-  if (typeof topology === 'string' && !['book', 'fast'].includes(topology) && !isAbsolute(topology))
-    document.set('topology', join(dirname(drill.file), topology));
+  // --topology may have replaced the file's topology, and with it the profile of a bundled drill.
+  const { topology } = drill;
+  if (topology.kind === 'named' && !isBundledCluster(topology))
+    document.set('topology', isAbsolute(topology.name) ? topology.name : join(dirname(drill.file), topology.name));
+  if (drill.namesProfile === undefined) document.delete('profile');
+  if (drill.observers !== undefined) document.commentBefore = ` Run it with --observers ${drill.observers}.`;
   hideSecrets(document);
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }

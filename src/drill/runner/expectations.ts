@@ -11,6 +11,7 @@ import { whyUnobservable } from '../../logs/events/coverage.js';
 import type { EventClaim } from '../file/claims.js';
 import type { Expectation } from '../file/expect.js';
 import type { ExpectationResult, NotChecked } from '../../report/result.js';
+import type { DrillClock } from './drill-clock.js';
 import { isHeard, lookFor, matcherOf } from './finder.js';
 import type { SlowStarts } from './slow-starts.js';
 import type { Names } from './names.js';
@@ -21,6 +22,7 @@ export interface ExpectationsOptions {
   readonly arena: Arena;
   readonly names: Names;
   readonly story: Story;
+  readonly clock: DrillClock;
   readonly slowStarts: SlowStarts;
   /** Live events come a moment after they happened. */
   readonly graceMs: number;
@@ -35,6 +37,8 @@ export interface ExpectationsOptions {
 
 /** The wall clock has whole milliseconds: what happened at once may seem to have happened before. */
 const ROUNDING_MS = 1;
+/** The clock stops this much before a deadline, so that a fault that ends at the same time is still in force. */
+const HOLD_LEAD_MS = 100;
 
 export class Expectations {
   readonly results: (ExpectationResult | undefined)[];
@@ -43,6 +47,8 @@ export class Expectations {
   readonly #firstStep: string;
   readonly #stops = new Set<() => void>();
   readonly #opened = new Map<number, number>();
+  /** The clock's `stoppedMs` when each was opened. */
+  readonly #stoppedBefore = new Map<number, number>();
   /** Those that look at the cluster, until what their step does is done. */
   readonly #waiting = new Map<string, (() => void)[]>();
   /** Texts of expectations whose variables were bound when they opened. A later step may redefine a variable. */
@@ -73,9 +79,27 @@ export class Expectations {
       if (!keys.includes(expectation.after ?? this.#firstStep) || this.#opened.has(at)) return;
       const openedMs = this.#options.story.nowMs;
       this.#opened.set(at, openedMs);
+      this.#stoppedBefore.set(at, this.#options.clock.stoppedMs);
+      this.#holdWhenDue(expectation, at);
       const acted = index === 'start' ? Promise.resolve() : this.#untilActed(`#${index}`);
       this.#watch(expectation, at, openedMs, acted).catch(this.#options.onBroken);
     });
+  }
+
+  #holdWhenDue({ timing }: Expectation, index: number): void {
+    const { clock } = this.#options;
+    if (!clock.canStop || timing.holds !== 'within') return;
+    const timer = clock.after(Math.max(0, timing.limitMs - HOLD_LEAD_MS), () => {
+      const release = clock.hold();
+      if (release === undefined) this.skip(index, 'the time ran out while the drill waited for another expectation');
+      else this.#until(index, release);
+    });
+    this.#until(index, () => timer.cancel());
+  }
+
+  /** How much the stops of the clock can postpone the end of this expectation. */
+  #postponedMs(index: number): number {
+    return this.#options.clock.mostStoppedMs - (this.#stoppedBefore.get(index) ?? 0);
   }
 
   /** What the step does is done: a look sees it. */
@@ -137,7 +161,8 @@ export class Expectations {
   }
 
   #textOf(index: number): string {
-    return this.#texts.get(index) ?? expandedExpectationText(this.#all[index]!, this.#options.names.expand);
+    const { names, clock } = this.#options;
+    return this.#texts.get(index) ?? expandedExpectationText(this.#all[index]!, names.expand, !clock.canStop);
   }
 
   /** Decides an expectation whose event has not been reported. */
@@ -167,14 +192,15 @@ export class Expectations {
         match === undefined ? waiting.push(happening) : match(happening),
       );
       this.#until(index, unhear);
-      this.#texts.set(index, expandedExpectationText(expectation, this.#options.names.expand));
+      this.#texts.set(index, this.#textOf(index));
       if (claim.claims === 'event') this.#noteGap(index, claim, mappedRoles(this.#options.arena.map));
       const matches = await matcherOf(claim, this.#options.names);
       if (claim.claims === 'event' && claim.role !== undefined && this.#unobservable.get(index) !== undefined)
         this.#noteGap(index, claim, await this.#options.names.roles([claim.role]));
       const { times = 1 } = expectation;
       match = (happening) => {
-        if (happening.atMs < openedMs - ROUNDING_MS || happening.atMs > openedMs + (limitMs ?? Infinity)) return;
+        const endMs = openedMs + (limitMs ?? Infinity) + this.#postponedMs(index);
+        if (happening.atMs < openedMs - ROUNDING_MS || happening.atMs > endMs) return;
         const how = matches(happening);
         // A step prints only once.
         if (how === undefined && claim.claims === 'output' && happening.what === 'output' && claim.step !== undefined)
@@ -199,7 +225,7 @@ export class Expectations {
     const { arena, names, story, lookEveryMs, slowStarts } = this.#options;
     // The time to reach a state does not include the start of a JVM.
     const startsMs = (): number => (timing.holds === 'within' ? slowStarts.spentSince(openedMs) : 0);
-    const endMs = (): number => openedMs + limitMs + startsMs();
+    const endMs = (): number => openedMs + limitMs + startsMs() + this.#postponedMs(index);
     let over = false;
     this.#until(index, () => (over = true));
     let seen = 'never polled';
@@ -238,9 +264,10 @@ export class Expectations {
 
   #limit(index: number, limitMs: number | undefined, held: boolean, detail: string): void {
     if (limitMs === undefined || this.results[index] !== undefined) return;
-    const { arena, story, graceMs } = this.#options;
-    const leftMs = (this.#opened.get(index) ?? 0) + limitMs + graceMs - story.nowMs;
-    const timer: Timer = arena.clock.after(Math.max(0, leftMs), () => this.#decideAbsent(index, held, detail));
+    const { clock, story, graceMs } = this.#options;
+    const stoppedMs = clock.stoppedMs - (this.#stoppedBefore.get(index) ?? 0);
+    const leftMs = (this.#opened.get(index) ?? 0) + limitMs + graceMs + stoppedMs - story.nowMs;
+    const timer: Timer = clock.after(Math.max(0, leftMs), () => this.#decideAbsent(index, held, detail));
     this.#until(index, () => timer.cancel());
   }
 

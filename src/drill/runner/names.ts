@@ -20,10 +20,11 @@ export class Names {
   }
 
   /** Looks these up now, for later. What means nobody now is left out: using it says so. */
-  async keep(names: readonly string[]): Promise<void> {
+  async keep(names: readonly string[], isSingle: (name: string) => boolean = () => false): Promise<void> {
     for (const name of names) {
       try {
-        this.#kept.set(name, await this.#arena.parties([name]));
+        const parties = await this.#arena.parties([name]);
+        this.#kept.set(name, isSingle(name) ? parties.slice(0, 1) : parties);
       } catch (error) {
         if (!hasCode(error, 'NO_SUCH_ROLE_NOW', 'UNKNOWN_TARGET')) throw error;
       }

@@ -7,7 +7,7 @@ import { durationText } from '../../base/duration.js';
 import type { Arena } from '../../arena/arena.js';
 import { mappedRoles } from '../../base/cluster-map.js';
 import { apacheNameNodesOf } from '../../cluster/plan/runtime-traits.js';
-import { untilAborted } from '../../base/abort.js';
+import { untilAborted, withTimeout } from '../../base/abort.js';
 import { LabError, messageOf } from '../../base/errors.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
 import { timerAllowanceMs } from '../../config/timer-allowance.js';
@@ -19,6 +19,7 @@ import { stubGaps, type NotTested } from '../../base/not-tested.js';
 import { outsideIn, stubbedIn } from '../../report/outside.js';
 import type { Drill } from '../file/drill.js';
 import { replayOf } from '../file/replay.js';
+import { isOfStandby } from '../own-files/targets.js';
 import type { ExpectationResult, LossCause, NotChecked, RunResult, StepResult } from '../../report/result.js';
 import type { Failover } from '../../account/failover.js';
 import { probeWrite, type WriteProbe } from '../../hdfs-client/write-probe.js';
@@ -28,6 +29,7 @@ import { nameNodesOf, writableTogether, type Handover } from '../../workload/wri
 import { abortableArena } from './abortable-arena.js';
 import type { EndedCommand } from './command.js';
 import { compareServers, SERVERS_AGREE } from './compare-servers.js';
+import { DrillClock } from './drill-clock.js';
 import { Expectations } from './expectations.js';
 import { RunAccount } from './failovers.js';
 import { judgeAfterwards } from './judge.js';
@@ -113,6 +115,7 @@ class DrillRun {
   readonly #conf: Configuration;
   readonly #options: RunDrillOptions;
   readonly #story: Story;
+  readonly #clock: DrillClock;
   readonly #names: Names;
   readonly #slowStarts: SlowStarts;
   readonly #account: RunAccount;
@@ -137,6 +140,7 @@ class DrillRun {
     this.#lookEveryMs = arena.kind === 'live' ? 150 : 250;
     this.#allowanceMs = timerAllowanceMs(conf, 'fast');
     this.#story = new Story(arena);
+    this.#clock = new DrillClock(arena.clock, drill.adapted?.graceMs ?? 0);
     this.#account = new RunAccount(arena, conf, this.#story, drill);
     this.#names = new Names(arena);
     this.#slowStarts = new SlowStarts(arena.map, () => this.#story.nowMs);
@@ -158,7 +162,8 @@ class DrillRun {
     try {
       checkAwaitedEvents(this.#drill, this.#arena.map);
       before = supervisor?.before ?? (await this.#settledBefore());
-      await this.#names.keep(keptNames(this.#drill));
+      const choosesStandby = this.#drill.adapted?.choosesStandby === true;
+      await this.#names.keep(keptNames(this.#drill), (name) => choosesStandby && isOfStandby(`$${name}`));
       clients = new Clients(this.#arena, await this.#workload(), {
         user: this.#options.user,
         conf: this.#conf,
@@ -243,9 +248,11 @@ class DrillRun {
       arena: this.#arena,
       names: this.#names,
       story: this.#story,
+      clock: this.#clock,
       slowStarts: this.#slowStarts,
       lookEveryMs: this.#lookEveryMs,
       conditionLimitMs: CONDITION_LIMIT_MS + this.#allowanceMs,
+      graceMs: this.#drill.adapted?.graceMs ?? 0,
       stormSeed: this.#options.meta.mode === 'live' ? this.#options.meta.seed : undefined,
       expectedToEnd: ({ name }) =>
         this.#drill.expectations.flatMap(({ claim, after }) =>
@@ -277,6 +284,7 @@ class DrillRun {
       arena: this.#arena,
       names: this.#names,
       story: this.#story,
+      clock: this.#clock,
       slowStarts: this.#slowStarts,
       graceMs: this.#arena.kind === 'live' ? GRACE_MS : 0,
       lookEveryMs: this.#lookEveryMs,
@@ -306,9 +314,20 @@ class DrillRun {
     this.#hasRunAllSteps = await steps.run(supervisor && ((step) => supervisor.mayBegin(step, clients)));
     if (!this.#hasRunAllSteps) return;
     await expectations.whenDecided();
+    if (this.#clock.canStop) await this.#untilWritesResume(clients);
     // What the clients make of the last thing that happened belongs to the run.
     await pause(this.#arena, TAIL_MS);
     await pause(this.#arena, this.#drill.lengthMs - this.#story.nowMs);
+  }
+
+  /** With long timers, a writer that the drill expects to resume may do so well after the cluster has recovered. */
+  async #untilWritesResume(clients: Clients): Promise<void> {
+    const { expectations, adapted } = this.#drill;
+    const writes = expectations.flatMap(({ claim }) =>
+      claim.claims === 'outage' && claim.rangeMs.atMost !== undefined ? clients.nextWrite(claim.writer) : [],
+    );
+    clients.stir();
+    await withTimeout(this.#arena.clock, adapted?.graceMs ?? 0, Promise.all(writes));
   }
 
   /** Rejects LabError `NOT_READY`. */
@@ -414,6 +433,7 @@ class DrillRun {
   }): Omit<RunResult, 'explanation'> {
     const { steps, expectations, clients, failovers, checks } = parts;
     const { map } = this.#arena;
+    const { adapted } = this.#drill;
     const client = clients?.view();
     const lost = client?.lost ?? [];
     const results = expectations.results.filter((result) => result !== undefined);
@@ -441,6 +461,7 @@ class DrillRun {
       expectations: results,
       violations,
       ...((reliesOnLogs(map) || notChecked.length > 0) && { notChecked }),
+      ...(adapted && { adapted: { leftOut: adapted.leftOut, notes: adapted.notes } }),
       ...(outside.length > 0 && { outside }),
       ...stubGaps([...this.#stubbedAtStart, ...stubbedIn(outside, this.#arena.kind)]),
       ...(replay !== undefined && { replay }),

@@ -19,6 +19,13 @@ export interface NotRun {
   readonly reason: string;
 }
 
+/** LabError `UNSUPPORTED`, which `notRunOf` recognizes. */
+export function notRunError({ name }: Drill, reason: string, remedy: string | undefined): LabError {
+  const notRun: NotRun = { drill: name, reason };
+  const options = { ...(remedy === undefined ? {} : { remedy }), data: { notRun } };
+  return new LabError('UNSUPPORTED', `drill ${name} was not run: ${reason}`, options);
+}
+
 /** Throws LabError `UNSUPPORTED`, which `notRunOf` recognizes. */
 export function checkRunnable(drill: Drill, plan: Plan): void {
   try {
@@ -27,9 +34,7 @@ export function checkRunnable(drill: Drill, plan: Plan): void {
     checkAwaitedEvents(drill, mapOfPlan(plan));
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
-    const notRun: NotRun = { drill: drill.name, reason: error.message };
-    const options = { ...(error.remedy === undefined ? {} : { remedy: error.remedy }), data: { notRun } };
-    throw new LabError('UNSUPPORTED', `drill ${drill.name} was not run: ${error.message}`, options);
+    throw notRunError(drill, error.message, error.remedy);
   }
 }
 
@@ -75,7 +80,7 @@ function refuseKerberos(drill: Drill, place: string): void {
     });
 }
 
-/** Rethrows any error but that of `checkRunnable`. */
+/** Rethrows any error but that of `notRunError`. */
 export function notRunOf(error: unknown): NotRun {
   if (error instanceof LabError && error.data.notRun !== undefined) return error.data.notRun as NotRun;
   throw error;

@@ -14,21 +14,25 @@ import type { HostVerb, RoleVerb, RunAction, Step, When } from '../file/steps.js
 import type { PlannedFault, StormAction } from '../file/storm.js';
 import type { StepResult } from '../../report/result.js';
 import { runCommand, type EndedCommand } from './command.js';
+import type { DrillClock } from './drill-clock.js';
 import { lookFor, matcherOf } from './finder.js';
 import type { SlowStarts } from './slow-starts.js';
 import type { Names } from './names.js';
 import { drawPlan, resolvePlan, runStorm } from './storm.js';
-import { pause, type Happening, type Story } from './story.js';
+import type { Happening, Story } from './story.js';
 import { actionText, seenText, expandedStepText } from './words.js';
 
 export interface StepsOptions {
   readonly arena: Arena;
   readonly names: Names;
   readonly story: Story;
+  readonly clock: DrillClock;
   readonly slowStarts: SlowStarts;
   readonly lookEveryMs: number;
   /** How long a step waits for a condition that has no `limit`. */
   readonly conditionLimitMs: number;
+  /** Added to the `limit` of a condition. */
+  readonly graceMs: number;
   /** The seed of the storms of a live run. */
   readonly stormSeed: number | undefined;
   /** The targets that the drill expects to end by themselves after this step. */
@@ -60,7 +64,7 @@ export class Steps {
   readonly drawn = new Map<StormAction, readonly PlannedFault[]>();
   readonly #all: readonly Step[];
   readonly #options: StepsOptions;
-  /** When each began, by its name. */
+  /** When each began on the drill's clock, by its name. */
   readonly #begun = new Map<string, number>();
   /** Ids of the faults that each inflicted, by its name. */
   readonly #faults = new Map<string, readonly string[]>();
@@ -99,13 +103,14 @@ export class Steps {
   }
 
   async #step(index: number, step: Step): Promise<void> {
-    const { story, onBegun, onDone } = this.#options;
+    const { story, clock, onBegun, onDone } = this.#options;
     const result = { index, text: expandedStepText(step, this.#options.names.expand), line: step.line };
     let begunMs = story.nowMs;
     try {
       await this.#until(step.when);
       begunMs = story.nowMs;
-      if (step.name !== undefined) this.#begun.set(step.name, begunMs);
+      if (step.name !== undefined) this.#begun.set(step.name, begunMs - clock.stoppedMs);
+      clock.renewBudget();
       this.#recent = [];
       onBegun(index, step);
       await this.#actOrFail(step);
@@ -129,22 +134,24 @@ export class Steps {
   // --- when
 
   async #until(when: When): Promise<void> {
-    const { arena, story } = this.#options;
+    const { story, clock } = this.#options;
+    const nowMs = story.nowMs - clock.stoppedMs;
     switch (when.when) {
       case 'next':
         return;
       case 'at':
-        return pause(arena, when.atMs - story.nowMs);
+        return clock.pause(when.atMs - nowMs);
       case 'step':
-        return pause(arena, (this.#begun.get(when.step) ?? 0) + when.plusMs - story.nowMs);
+        return clock.pause((this.#begun.get(when.step) ?? 0) + when.plusMs - nowMs);
       case 'seen':
         await this.#seen(when);
-        return pause(arena, when.plusMs);
+        return clock.pause(when.plusMs);
     }
   }
 
-  async #seen({ claim, limitMs = this.#options.conditionLimitMs }: Extract<When, { when: 'seen' }>): Promise<void> {
-    const { arena, names, story, lookEveryMs } = this.#options;
+  async #seen({ claim, limitMs: givenMs }: Extract<When, { when: 'seen' }>): Promise<void> {
+    const { arena, names, story, lookEveryMs, conditionLimitMs, graceMs } = this.#options;
+    const limitMs = (givenMs ?? conditionLimitMs) + graceMs;
     const untilMs = story.nowMs + limitMs;
     const never = (why: string): LabError =>
       new LabError(
@@ -206,13 +213,13 @@ export class Steps {
   }
 
   async #act(step: Step): Promise<void> {
-    const { arena, names, onAction, onStrike } = this.#options;
+    const { arena, names, clock, onAction, onStrike } = this.#options;
     const { action, forMs } = step;
     const text = expandedStepText(step, names.expand);
     const strikes = (): void => onStrike(text);
     switch (action.does) {
       case 'wait':
-        return pause(arena, action.forMs);
+        return clock.pause(action.forMs);
       case 'call':
         strikes();
         if (action.wipes !== undefined) this.#options.onWipe(action.wipes);
@@ -248,9 +255,13 @@ export class Steps {
       case 'fault': {
         const fault = await names.fault(action.fault);
         strikes();
-        const { id } = await arena.inflict(fault, { forMs });
+        const { id } = await arena.inflict(fault, { forMs: clock.canStop ? undefined : forMs });
         if (step.name !== undefined) this.#faults.set(step.name, [id]);
-        if (forMs !== undefined) this.#beside(pause(arena, forMs));
+        if (forMs === undefined) return;
+        // The arena's own timer cannot follow a clock that stops.
+        const heal = (): unknown => arena.faults().some((each) => each.id === id) && arena.heal([id]);
+        const elapsed = clock.pause(forMs);
+        this.#beside(clock.canStop ? elapsed.then(heal).then(() => {}) : elapsed);
         return;
       }
       case 'powerLoss':
@@ -315,9 +326,9 @@ export class Steps {
 
   #undo(forMs: number | undefined, undo: Undo | undefined): void {
     if (forMs === undefined || undo === undefined) return;
-    const { arena, onAction } = this.#options;
+    const { clock, onAction } = this.#options;
     this.#beside(
-      pause(arena, forMs).then(async () => {
+      clock.pause(forMs).then(async () => {
         onAction(actionText({ does: undo.verb, targets: undo.targets }), undo.targets);
         await this.#options.slowStarts.measure(undo.verb === 'resume' ? [] : undo.targets, undo.run());
       }),

@@ -151,6 +151,7 @@ function claimText(claim: Claim, expand: Expand, holds: Timing['holds']): string
     case 'output':
       return `${never ? 'no' : 'a'} command prints "${claim.output.written}"`;
     case 'outage':
+      if (claim.rangeMs.atMost === Infinity) return `every ${OUTAGES[claim.writer]} ends`;
       return `the longest ${OUTAGES[claim.writer]} is ${rangeText(claim.rangeMs, limitName)}`;
     case 'writes':
       return `the number of ${claim.what} writes is ${rangeText(claim.range, String)}`;
@@ -165,10 +166,10 @@ function claimText(claim: Claim, expand: Expand, holds: Timing['holds']): string
   }
 }
 
-function timingText(timing: Timing): string {
+function timingText(timing: Timing, hasLimits: boolean): string {
   switch (timing.holds) {
     case 'within':
-      return ` within ${limitName(timing.limitMs)}`;
+      return hasLimits ? ` within ${limitName(timing.limitMs)}` : '';
     case 'never':
     case 'always':
       return timing.forMs === undefined ? '' : ` for ${limitName(timing.forMs)}`;
@@ -182,11 +183,16 @@ export const expectationText = (expectation: Expectation): string => expandedExp
 
 export const timesText = (count: number): string => (count === 1 ? 'once' : `${count} times`);
 
-export function expandedExpectationText({ claim, timing, after, times }: Expectation, expand: Expand): string {
+/** Without `hasLimits`, the time of `within` does not apply and is not named. */
+export function expandedExpectationText(
+  { claim, timing, after, times }: Expectation,
+  expand: Expand,
+  hasLimits = true,
+): string {
   const text = `${claimText(claim, expand, timing.holds)}${times === undefined ? '' : ` ${timesText(times)}`}`;
   if (timing.holds === 'atEnd' && claim.claims === 'state') return `${text} at the end`;
   const since = after === undefined ? '' : ` after ${after === 'start' ? 'the start' : `step ${after}`}`;
-  return `${text}${timingText(timing)}${since}`;
+  return `${text}${timingText(timing, hasLimits)}${since}`;
 }
 
 /** What is known of a run before it begins. */

@@ -1,0 +1,48 @@
+/** Decides whether the user's cluster has what a bundled drill needs. */
+import { DAEMON_NAMES, mappedRoles, type MappedRole } from '../../base/cluster-map.js';
+import { possibleRoles } from '../../observe/targets.js';
+import type { Drill } from '../file/drill.js';
+import type { Site } from './site.js';
+import { targetsOf, type NamedTarget } from './targets.js';
+
+type Kind = MappedRole['kind'];
+
+const SSH_KEYS = 'dfs.ha.fencing.ssh.private-key-files';
+
+const countOf = ({ map }: Site, kind: Kind): number =>
+  mappedRoles(map).reduce((sum, role) => sum + (role.kind === kind ? (role.count ?? 1) : 0), 0);
+
+/** Why the drill cannot show on `own` what it shows on `written`, or undefined if it can. */
+export function whyUnfit(drill: Drill, written: Site, own: Site): string | undefined {
+  if (written.map.automaticFailover && !own.map.automaticFailover)
+    return 'it needs automatic failover, and your files do not enable it';
+  if (own.electable < written.electable)
+    return `it needs ${written.electable} NameNodes that can become active, and your files have ${own.electable}`;
+  if (drill.workload.files !== undefined && countOf(own, 'datanode') === 0)
+    return 'it writes files, and your cluster has no DataNode';
+  if (written.fencing.some((methods) => methods.includes('sshfence')) && !own.conf.get(SSH_KEYS))
+    return `it fences with sshfence, and your files do not set ${SSH_KEYS}`;
+  return targetsOf(drill)
+    .map((named) => whyMissing(named, written, own))
+    .find(Boolean);
+}
+
+function whyMissing({ line, target }: NamedTarget, written: Site, own: Site): string | undefined {
+  const name = target.replace(/^\$/, '');
+  const kindsOn = ({ map }: Site): readonly Kind[] => [...new Set(possibleRoles(map, name).map(({ kind }) => kind))];
+  // These mean whatever the cluster has there.
+  if (name === '*' || name === 'all' || name.endsWith('-host')) return undefined;
+  const [needed, found] = [kindsOn(written), kindsOn(own)];
+  const lacking = needed.find((kind) => !found.includes(kind));
+  if (lacking !== undefined)
+    return found.length === 0
+      ? `line ${line} names ${name}, which your cluster does not have`
+      : `line ${line} needs a ${DAEMON_NAMES[lacking]} on ${name}, and your cluster has none there`;
+  // A drill that selects some roles of a kind relies on the others.
+  const few = needed.find((kind) => kind !== name && countOf(own, kind) < countOf(written, kind));
+  if (few === undefined) return undefined;
+  return (
+    `line ${line} selects ${name} from ${countOf(written, few)} ${DAEMON_NAMES[few]}s, and your cluster has ` +
+    `${countOf(own, few)}`
+  );
+}
