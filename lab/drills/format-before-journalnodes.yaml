@@ -8,10 +8,10 @@ begin: bare
 steps:
   - {start: zookeeper}
   - name: too-early
-    run: {command: hdfs namenode -format -nonInteractive, on: m1, exit: 1}
+    run: {command: hdfs namenode -format -nonInteractive, on: nn1, exit: 1}
   - {start: journalnode}
   - name: formatted
-    run: {command: hdfs namenode -format -force -nonInteractive, on: m1}
+    run: {command: hdfs namenode -format -force -nonInteractive, on: nn1}
   - name: started
     start: nn1
 expect:

@@ -8,12 +8,12 @@ begin: bare
 steps:
   - {start: zookeeper}
   - {start: journalnode}
-  - {run: {command: hdfs namenode -format -nonInteractive, on: m1}}
+  - {run: {command: hdfs namenode -format -nonInteractive, on: nn1}}
   - {start: nn1}
   - name: refused
     start: zkfc1
     fails: /format/i
-  - {run: {command: hdfs zkfc -formatZK -nonInteractive, on: m1}}
+  - {run: {command: hdfs zkfc -formatZK -nonInteractive, on: nn1}}
   - name: again
     start: zkfc1
 expect:

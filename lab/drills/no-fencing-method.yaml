@@ -9,9 +9,9 @@ begin: bare
 steps:
   - {start: zookeeper}
   - {start: journalnode}
-  - {run: {command: hdfs namenode -format -nonInteractive, on: m1}}
+  - {run: {command: hdfs namenode -format -nonInteractive, on: nn1}}
   - {start: nn1}
-  - {run: {command: hdfs zkfc -formatZK -nonInteractive, on: m1, exit: [0, 1, 3]}}
+  - {run: {command: hdfs zkfc -formatZK -nonInteractive, on: nn1, exit: [0, 1, 3]}}
   - name: refused
     start: zkfc1
     fails: /[Ff]enc/

@@ -15,7 +15,8 @@ import { userName } from '../../dist/cluster/plan/surroundings.js';
 import { startLab } from '../../dist/index.js';
 import { FAILURES } from '../../dist/predict/failure.js';
 import { nameNodesOf, Workload } from '../../dist/workload/writer.js';
-import { startPrometheus, WITH_METRICS } from '../examples/prometheus.js';
+import { WITH_METRICS } from '../examples/metrics.js';
+import { startPrometheus } from '../examples/prometheus.js';
 
 const WATCH_MS = 100_000;
 const CASES = [{ name: 'none', strike: async (): Promise<void> => {} }, ...FAILURES];
@@ -27,7 +28,13 @@ afterAll(() => console.log(CASES.flatMap(({ name }) => rows.get(name) ?? []).joi
 test.concurrent.for(CASES)('$name', async ({ name, strike }, { onTestFinished }) => {
   const dir = mkdtempSync(join(tmpdir(), 'halab-alerts-'));
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
-  const lab = await startLab({ ...WITH_METRICS, profile: 'production', dataNodes: 1, hadoop: process.env['HADOOP'] });
+  const lab = await startLab({
+    ...WITH_METRICS,
+    profile: 'production',
+    dataNodes: 1,
+    hadoop: process.env['HADOOP'],
+    timeout: '300s',
+  });
   onTestFinished(() => lab.stop());
   const prometheus = await startPrometheus(lab.dir, dir);
   onTestFinished(() => prometheus.stop());

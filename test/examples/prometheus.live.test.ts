@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { startLab } from '../../src/index.js';
-import { startPrometheus, WITH_METRICS } from './prometheus.js';
+import { WITH_METRICS } from './metrics.js';
+import { startPrometheus } from './prometheus.js';
 
 test('Prometheus scrapes hosts that share an address, and an alert reports a failover', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'halab-alerts-'));

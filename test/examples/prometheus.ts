@@ -8,19 +8,14 @@ import { freePort } from '../network.js';
 
 const inRoot = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
-export const RULES = inRoot('lab/examples/prometheus/hdfs-ha.rules.yml');
+const RULES = inRoot('lab/examples/prometheus/hdfs-ha.rules.yml');
 
-export const WITH_METRICS = {
-  config: { 'hadoop.prometheus.endpoint.enabled': true },
-  zoo: { 'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider' },
-};
-
-export interface Sample {
+interface Sample {
   readonly metric: Readonly<Record<string, string>>;
   readonly value: readonly [seconds: number, value: string];
 }
 
-export interface Prometheus {
+interface Prometheus {
   query(expression: string): Promise<readonly Sample[]>;
   /** The names of the alerts that are firing. */
   firing(): Promise<readonly string[]>;

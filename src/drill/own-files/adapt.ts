@@ -10,7 +10,7 @@ import { notRunError } from '../runner/runnable.js';
 import { expectationsFor } from './expectations.js';
 import { whyUnfit } from './needs.js';
 import { FENCING, type Site } from './site.js';
-import { isOfStandby, targetsOfAction } from './targets.js';
+import { isOfStandby, targetsOfStep } from './targets.js';
 
 /** For the timers that the allowance does not count, such as ZooKeeper's and the clients'. */
 const SLACK_MS = 30_000;
@@ -26,9 +26,11 @@ export function adapt(drill: Drill, written: Site, own: Site): Drill {
   const timers = fencing || !isDeepStrictEqual(written.timers, own.timers);
   const choosesStandby =
     own.electable > written.electable &&
-    drill.steps.some(({ action }) => action.does === 'run' && targetsOfAction(action).some(isOfStandby));
+    drill.steps.some((step) => step.action.does === 'run' && targetsOfStep(step).some(isOfStandby));
   const standbys = own.electable > 2 && !choosesStandby;
-  const { expectations, leftOut } = expectationsFor(drill.expectations, { timers, fencing, standbys });
+  const mayKill =
+    fencing && drill.steps.some(({ action }) => action.does === 'pause' && action.targets.includes('active'));
+  const { expectations, leftOut } = expectationsFor(drill.expectations, { timers, fencing, mayKill, standbys });
   const graceMs = timers ? recoveryAllowanceMs(own.conf) + SLACK_MS : 0;
   const ofLimits =
     "The drill's time limits assume other timers and are left out: after each step, it keeps its faults and waits " +

@@ -10,6 +10,8 @@ export interface Differences {
   /** The timers or the fencing methods, which decide how long a failover takes. */
   readonly timers: boolean;
   readonly fencing: boolean;
+  /** The drill freezes the active NameNode, which other fencing methods may kill. */
+  readonly mayKill: boolean;
   /** `$standby` stands for several NameNodes. */
   readonly standbys: boolean;
 }
@@ -30,6 +32,7 @@ const expectsNoFailover = (all: readonly Expectation[]): boolean =>
 
 function split(claim: Claim, differences: Differences, all: readonly Expectation[]): Split | undefined {
   const ofTimers = 'it assumes the timers and fencing of the default cluster';
+  const ofSurvivor = 'it assumes that fencing leaves the old active NameNode running';
   switch (claim.claims) {
     case 'phase':
       return differences.timers ? { dropped: claim, reason: ofTimers } : undefined;
@@ -42,7 +45,10 @@ function split(claim: Claim, differences: Differences, all: readonly Expectation
       };
       return { ...(kept && { kept }), dropped: claim, reason: ofTimers };
     }
+    case 'ends':
+      return differences.mayKill && claim.role === '$active' ? { dropped: claim, reason: ofSurvivor } : undefined;
     case 'event': {
+      if (differences.mayKill && claim.event === 'WriterRefused') return { dropped: claim, reason: ofSurvivor };
       const method = claim.where.find(([field, pattern]) => field === 'method' && !pattern.matches(GRACEFUL));
       if (!differences.fencing || method === undefined) return undefined;
       const kept = { ...claim, where: claim.where.filter((each) => each !== method) };

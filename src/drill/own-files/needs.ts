@@ -3,7 +3,7 @@ import { DAEMON_NAMES, mappedRoles, type MappedRole } from '../../base/cluster-m
 import { possibleRoles } from '../../observe/targets.js';
 import type { Drill } from '../file/drill.js';
 import type { Site } from './site.js';
-import { targetsOf, type NamedTarget } from './targets.js';
+import { isOfStandby, targetsOf, targetsOfStep, type NamedTarget } from './targets.js';
 
 type Kind = MappedRole['kind'];
 
@@ -18,6 +18,12 @@ export function whyUnfit(drill: Drill, written: Site, own: Site): string | undef
     return 'it needs automatic failover, and your files do not enable it';
   if (own.electable < written.electable)
     return `it needs ${written.electable} NameNodes that can become active, and your files have ${own.electable}`;
+  // A command or a restart is maintenance. Any other step with the standby counts on there being no other candidate.
+  const ofStandby = drill.steps.find(
+    (step) => !['run', 'restart'].includes(step.action.does) && targetsOfStep(step).some(isOfStandby),
+  );
+  if (ofStandby !== undefined && own.electable > written.electable)
+    return `line ${ofStandby.line} assumes a single standby, and your cluster has ${own.electable - 1}`;
   if (drill.workload.files !== undefined && countOf(own, 'datanode') === 0)
     return 'it writes files, and your cluster has no DataNode';
   if (written.fencing.some((methods) => methods.includes('sshfence')) && !own.conf.get(SSH_KEYS))

@@ -46,7 +46,7 @@ export async function readSite(source: ClusterSource, env: NodeJS.ProcessEnv | u
       conf,
       keys: [...conf.settings().keys()],
       electable: nameNodes.length - observersOfPlan(draft).length,
-      fencing: [...new Set(fencing)],
+      fencing: [...new Set(fencing.map((methods) => methods.replace(/shell\((\/usr)?\/bin\//g, 'shell(')))],
       timers: [
         ...[...Object.keys(OVERLAYS.fast.hadoop), ...FAILOVER_TIMERS].map((key) => conf.get(key)),
         ...Object.keys(OVERLAYS.fast.zoo).map((key) => zoo?.properties.get(key)?.value),

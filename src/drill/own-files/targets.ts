@@ -2,7 +2,7 @@
 import { partiesOfFault } from '../../base/fault-parties.js';
 import type { Drill } from '../file/drill.js';
 import type { Claim } from '../file/expect.js';
-import type { Action } from '../file/steps.js';
+import type { Action, Step } from '../file/steps.js';
 
 export interface NamedTarget {
   readonly line: number;
@@ -13,7 +13,7 @@ export interface NamedTarget {
 /** `$standby`, its ZKFC or its host. */
 export const isOfStandby = (target: string): boolean => /^\$standby(-|$)/.test(target);
 
-export function targetsOfAction(action: Action): readonly string[] {
+function targetsOfAction(action: Action): readonly string[] {
   if (action.does === 'fault') return partiesOfFault(action.fault);
   if (action.does !== 'run') return 'targets' in action ? action.targets : [];
   const variables = action.argv.flatMap((word) => [...word.matchAll(/\$\{?([A-Za-z][\w-]*)/g)]);
@@ -25,14 +25,14 @@ function targetsOfClaim(claim: Claim): readonly string[] {
   return 'role' in claim && claim.role !== undefined ? [claim.role] : [];
 }
 
+export const targetsOfStep = ({ action, when }: Step): readonly string[] => [
+  ...targetsOfAction(action),
+  ...(when.when === 'seen' ? targetsOfClaim(when.claim) : []),
+];
+
 export function targetsOf({ steps, expectations }: Drill): readonly NamedTarget[] {
   return [
-    ...steps.flatMap(({ line, action, when }) =>
-      [...targetsOfAction(action), ...(when.when === 'seen' ? targetsOfClaim(when.claim) : [])].map((target) => ({
-        line,
-        target,
-      })),
-    ),
+    ...steps.flatMap((step) => targetsOfStep(step).map((target) => ({ line: step.line, target }))),
     ...expectations.flatMap(({ line, claim }) => targetsOfClaim(claim).map((target) => ({ line, target }))),
   ];
 }

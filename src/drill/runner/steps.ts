@@ -330,7 +330,12 @@ export class Steps {
     this.#beside(
       clock.pause(forMs).then(async () => {
         onAction(actionText({ does: undo.verb, targets: undo.targets }), undo.targets);
-        await this.#options.slowStarts.measure(undo.verb === 'resume' ? [] : undo.targets, undo.run());
+        if (undo.verb !== 'resume') await this.#options.slowStarts.measure(undo.targets, undo.run());
+        else
+          await undo.run().catch((error: unknown) => {
+            // A fence has killed the paused role.
+            if (!hasCode(error, 'NOT_RUNNING')) throw error;
+          });
       }),
     );
   }

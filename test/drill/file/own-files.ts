@@ -28,3 +28,12 @@ export function ownFiles(settings: Readonly<Record<string, string>> = {}): OwnFi
     },
   };
 }
+
+/** The settings for so many NameNodes, on the hosts from m1 on. */
+export function nameNodes(count: number): Record<string, string> {
+  const numbers = Array.from({ length: count }, (_, index) => index + 1);
+  return Object.fromEntries([
+    ['dfs.ha.namenodes.hdfs-cluster', numbers.map((number) => `nn${number}`).join(',')],
+    ...numbers.map((number) => [`dfs.namenode.rpc-address.hdfs-cluster.nn${number}`, `m${number}:9000`]),
+  ]);
+}
