@@ -15,7 +15,7 @@ steps:
   - {wait: 200ms}
   - {wipe: $standby}
   - name: cut
-    net: {cut: {from: $standby-host, to: $active-host}}
+    net: {cut: {from: $standby-host, to: [$active-host, namenode]}}
   - run: {command: hdfs namenode -bootstrapStandby -force -nonInteractive, on: $standby-host, exit: [1, 2, 255]}
   - start: $standby
     fails: /format|storage|NameNode/i

@@ -20,6 +20,6 @@ steps:
     wait: 1ms
 expect:
   - {event: BecameActive, role: $standby, within: 11s}
-  - {event: ActiveAcknowledged, role: dn1, within: 14s}
+  - {event: ActiveAcknowledged, role: datanode, times: 3, within: 12s}
   - {event: ActiveAcknowledged, never: true, for: 10s, after: wakes}
   - {state: {$standby: active}, within: 5s, after: wakes}

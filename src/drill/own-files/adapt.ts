@@ -5,11 +5,12 @@ import { durationText } from '../../base/duration.js';
 import { shownHadoopValue } from '../../config/hadoop/shown.js';
 import { FAILOVER_TIMERS, recoveryAllowanceMs } from '../../config/timer-allowance.js';
 import type { Drill } from '../file/drill.js';
+import type { Expectation } from '../file/expect.js';
 import type { Step } from '../file/steps.js';
 import { notRunError } from '../runner/runnable.js';
 import { expectationsFor } from './expectations.js';
 import { whyUnfit } from './needs.js';
-import { FENCING, type Site } from './site.js';
+import { countOf, FENCING, type Site } from './site.js';
 import { isOfStandby, targetsOfStep } from './targets.js';
 
 /** For the timers that the allowance does not count, such as ZooKeeper's and the clients'. */
@@ -39,7 +40,7 @@ export function adapt(drill: Drill, written: Site, own: Site): Drill {
     ...drill,
     overrides,
     steps: drill.steps.map((step) => withOwnNames(step, written, own)),
-    expectations,
+    expectations: expectations.map((expectation) => withOwnCount(expectation, written, own)),
     adapted: { graceMs, choosesStandby, leftOut, notes: [...(timers ? [ofLimits] : []), ...notes] },
   };
 }
@@ -76,4 +77,12 @@ function withOwnNames(step: Step, written: Site, own: Site): Step {
     return word.startsWith('hdfs://$') ? word.replace(portOf(written), portOf(own)) : word;
   });
   return { ...step, action: { ...step.action, argv } };
+}
+
+/** An event that is expected once for each role of a kind. */
+function withOwnCount(expectation: Expectation, written: Site, own: Site): Expectation {
+  const { claim, times, timing } = expectation;
+  if (claim.claims !== 'event' || timing.holds !== 'within' || times !== countOf(written, claim.role))
+    return expectation;
+  return { ...expectation, times: countOf(own, claim.role) };
 }

@@ -1,16 +1,13 @@
 /** Decides whether the user's cluster has what a bundled drill needs. */
-import { DAEMON_NAMES, mappedRoles, type MappedRole } from '../../base/cluster-map.js';
+import { DAEMON_NAMES, type MappedRole } from '../../base/cluster-map.js';
 import { possibleRoles } from '../../observe/targets.js';
 import type { Drill } from '../file/drill.js';
-import type { Site } from './site.js';
+import { countOf, type Site } from './site.js';
 import { isOfStandby, targetsOf, targetsOfStep, type NamedTarget } from './targets.js';
 
 type Kind = MappedRole['kind'];
 
 const SSH_KEYS = 'dfs.ha.fencing.ssh.private-key-files';
-
-const countOf = ({ map }: Site, kind: Kind): number =>
-  mappedRoles(map).reduce((sum, role) => sum + (role.kind === kind ? (role.count ?? 1) : 0), 0);
 
 /** Why the drill cannot show on `own` what it shows on `written`, or undefined if it can. */
 export function whyUnfit(drill: Drill, written: Site, own: Site): string | undefined {

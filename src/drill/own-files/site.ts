@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { seenBy, type ClusterMap } from '../../base/cluster-map.js';
+import { mappedRoles, seenBy, type ClusterMap } from '../../base/cluster-map.js';
 import { writeClusterFiles, type ClusterSource } from '../../cluster/cluster-files.js';
 import { draftPlan } from '../../cluster/plan/draft.js';
 import { mapOfPlan, nameNodesOfPlan, observersOfPlan } from '../../cluster/plan/plan.js';
@@ -26,6 +26,10 @@ export interface Site {
   /** The values of the timers. They are comparable between sites. */
   readonly timers: readonly (string | undefined)[];
 }
+
+/** The number of roles of this kind; 0 if the word is not a kind. */
+export const countOf = ({ map }: Site, kind: string | undefined): number =>
+  mappedRoles(map).reduce((sum, role) => sum + (role.kind === kind ? (role.count ?? 1) : 0), 0);
 
 /** It runs none of the user's scripts. Rejects LabError if the files are invalid or have several nameservices. */
 export async function readSite(source: ClusterSource, env: NodeJS.ProcessEnv | undefined): Promise<Site> {

@@ -83,14 +83,18 @@ export class FilesClient {
   /** The acknowledged data that cannot be read, in words. The cluster must serve. */
   async judge(): Promise<readonly string[]> {
     await Promise.all(this.#lanes);
-    const [{ conf }, { map }] = [this.#options, this.#arena];
+    const [{ conf, repairGraceMs = 0 }, { map }] = [this.#options, this.#arena];
     const dataNodes = mappedRoles(map).filter(({ kind }) => kind === 'datanode').length;
     const lost: string[] = [];
     await judgeFiles(
       this.#arena.client(CLIENT),
       this.#client,
       this.#files,
-      { replication: Math.min(dataNodes, conf.getInt('dfs.replication')), limitMs: JUDGE_LIMIT_MS, recovers: true },
+      {
+        replication: Math.min(dataNodes, conf.getInt('dfs.replication')),
+        limitMs: JUDGE_LIMIT_MS + repairGraceMs,
+        recovers: true,
+      },
       (check, message, isLost, { path, bytes }) => {
         if (!isLost) return void this.flaws.push({ check, message });
         lost.push(message);

@@ -10,7 +10,7 @@ import { apacheNameNodesOf } from '../../cluster/plan/runtime-traits.js';
 import { untilAborted, withTimeout } from '../../base/abort.js';
 import { LabError, messageOf } from '../../base/errors.js';
 import type { Configuration } from '../../config/hadoop/contract.js';
-import { timerAllowanceMs } from '../../config/timer-allowance.js';
+import { repairAllowanceMs, timerAllowanceMs } from '../../config/timer-allowance.js';
 import type { ClusterState } from '../../observe/cluster-state.js';
 import type { Entry } from '../../recorder/entry.js';
 import type { RunMeta } from '../../recorder/run-file.js';
@@ -168,6 +168,7 @@ class DrillRun {
         user: this.#options.user,
         conf: this.#conf,
         path: this.#options.path,
+        repairGraceMs: this.#clock.canStop ? repairAllowanceMs(this.#conf) : 0,
         measuresService: supervisor !== undefined,
         onOperation: recorder.operation,
         onTold: (client, error, wallMs) => this.#story.toldAClient(client, error, wallMs),

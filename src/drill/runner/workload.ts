@@ -61,6 +61,8 @@ export interface ClientsOptions {
    * client that fails over may still be waiting for a NameNode that is unreachable.
    */
   readonly measuresService?: boolean;
+  /** Added to the time within which the files must have all their replicas. */
+  readonly repairGraceMs?: number;
   readonly onOperation: (client: string, operation: OperationFact, wallMs: number) => void;
   readonly onTold: (client: string, error: string, wallMs: number) => void;
   /** Called by `discard`. */
@@ -91,6 +93,7 @@ export class Clients {
   readonly #directory: string;
   readonly #user: string;
   readonly #measuresService: boolean;
+  readonly #readBackLimitMs: number;
   /** Wall clock; undefined: nobody has written yet. */
   #begunMs: number | undefined;
   #endedMs = Infinity;
@@ -121,6 +124,7 @@ export class Clients {
     this.#user = user;
     this.#onDiscard = options.onDiscard;
     this.#measuresService = options.measuresService === true;
+    this.#readBackLimitMs = READ_BACK_LIMIT_MS + (options.repairGraceMs ?? 0);
     const calmMs = arena.kind === 'sim' ? CALM_MS : undefined;
     if (hdfs !== undefined) {
       const nameNodes = nameNodesOf(arena.map);
@@ -299,7 +303,7 @@ export class Clients {
 
   /** Looks for every acknowledged write. The cluster must serve. */
   async readBack(): Promise<void> {
-    const inHdfs = await this.#all('HDFS to return the writes', READ_BACK_LIMIT_MS, [
+    const inHdfs = await this.#all('HDFS to return the writes', this.#readBackLimitMs, [
       this.#missing(),
       this.#files?.judge(),
     ]);
