@@ -26,9 +26,13 @@ interface Split {
 /** The name of graceful fencing in events. It comes before the configured methods. */
 const GRACEFUL = 'transitionToStandby';
 
-/** Whether the drill expects the writes to be served throughout, by the same NameNode. */
+/** Whether the drill expects no failover, so that its outages do not depend on the failover timers. */
 const expectsNoFailover = (all: readonly Expectation[]): boolean =>
-  all.some(({ claim }) => claim.claims === 'failovers' && claim.range.atMost === 0);
+  all.some(({ claim, timing }) => {
+    if (claim.claims === 'failovers') return claim.range.atMost === 0;
+    const isOfAny = claim.claims === 'event' && claim.event === 'BecameActive' && claim.role === undefined;
+    return isOfAny && timing.holds === 'never' && timing.forMs === undefined;
+  });
 
 function split(claim: Claim, differences: Differences, all: readonly Expectation[]): Split | undefined {
   const ofTimers = 'it assumes the timers and fencing of the default cluster';
