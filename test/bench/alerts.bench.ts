@@ -22,7 +22,7 @@ const WATCH_MS = 100_000;
 const CASES = [{ name: 'none', strike: async (): Promise<void> => {} }, ...FAILURES];
 const rows = new Map<string, string>();
 
-vi.setConfig({ maxConcurrency: Number(process.env['LABS'] ?? 4) });
+vi.setConfig({ maxConcurrency: Number(process.env.LABS ?? 4) });
 afterAll(() => console.log(CASES.flatMap(({ name }) => rows.get(name) ?? []).join('\n')));
 
 test.concurrent.for(CASES)('$name', async ({ name, strike }, { onTestFinished }) => {
@@ -32,7 +32,7 @@ test.concurrent.for(CASES)('$name', async ({ name, strike }, { onTestFinished })
     ...WITH_METRICS,
     profile: 'production',
     dataNodes: 1,
-    hadoop: process.env['HADOOP'],
+    hadoop: process.env.HADOOP,
     timeout: '300s',
   });
   onTestFinished(() => lab.stop());
@@ -55,7 +55,7 @@ test.concurrent.for(CASES)('$name', async ({ name, strike }, { onTestFinished })
   );
   const beganMs = performance.now();
   // The prediction calls the ZKFC as the simulator's superuser, whom a live lab does not know.
-  if (name === 'graceful-failover') await arena.command(['hdfs', 'haadmin', '-failover', active!.id, standby!.id]);
+  if (name === 'graceful-failover') await arena.command(['hdfs', 'haadmin', '-failover', active.id, standby.id]);
   else await strike({ arena, active, standby, zkfc, leader: () => leader } as never);
   const firstMs = new Map<string, number>();
   while (performance.now() < beganMs + WATCH_MS) {

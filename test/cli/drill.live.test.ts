@@ -34,6 +34,15 @@ expect:
   - acknowledged: {atLeast: 1}
 `;
 
+test('--topology lists what it leaves out and what it cannot run, also with several seeds', async () => {
+  const words = ['drill', 'run', 'kill-active', 'five-namenodes', '--sim', '--runs', '2'];
+  const { code, out } = await halab(...words, '--topology', join(root, 'configs/book'));
+  expect(out).toMatch(/^kill-active: 2 simulated runs, all passed/m);
+  expect(out).toContain('\n  Left out: the longest HDFS outage is at most 4 s;');
+  expect(out).toMatch(/^five-namenodes: not run: it needs 5 NameNodes/m);
+  expect(code).toBe(1);
+});
+
 test('list and show', async () => {
   const { code, out } = await halab('drill', 'list');
   expect(code).toBe(0);

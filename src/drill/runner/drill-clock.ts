@@ -70,13 +70,11 @@ export class DrillClock {
     const arm = (ms: number): Timer =>
       this.#clock.after(ms, () => {
         const leftMs = this.stoppedMs - countedMs;
-        countedMs = this.stoppedMs;
-        const again = (): void => void (isCancelled || (timer = arm(leftMs)));
-        if (this.#stop !== undefined)
-          this.#waiting.push(() => {
-            countedMs = this.stoppedMs;
-            again();
-          });
+        const again = (): void => {
+          countedMs = this.stoppedMs;
+          if (!isCancelled) timer = arm(leftMs);
+        };
+        if (this.#stop !== undefined) this.#waiting.push(again);
         else if (leftMs > 0) again();
         else callback();
       });
