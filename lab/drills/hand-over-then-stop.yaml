@@ -9,6 +9,8 @@ profile: production
 steps:
   - {at: 1s, run: hdfs haadmin -failover $active $standby}
   - name: shutdown
+    # The old active's ZKFC opens a new session when it rejoins the election.
+    after: {event: ZooKeeperSessionChanged, role: $active-zkfc, where: {to: connected}}
     stop: $active-host
     for: 5s
 expect:

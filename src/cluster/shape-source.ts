@@ -82,8 +82,8 @@ function counted(source: ClusterSource, shape: Shape): ClusterTopology {
       `The numbers of NameNodes and DataNodes can be set only for the default cluster, and not for ${path}.`,
       {
         remedy:
-          'Leave out the topology, or change its files: dfs.ha.namenodes lists the NameNodes, and the workers file or ' +
-          'topology.yaml the DataNodes.',
+          'Leave out the topology, or change its files: dfs.ha.namenodes lists the NameNodes, and the workers ' +
+          'file or topology.yaml the DataNodes.',
       },
     );
   const base = source.topology.kind === 'counted' ? { dataNodes: 0, ...source.topology } : DEFAULT_COUNTS;

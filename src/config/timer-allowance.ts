@@ -75,6 +75,6 @@ export function recoveryAllowanceMs(conf: Configuration): number {
   return Math.min(timerAllowanceMs(conf, 'fast') + returnMs, MAX_ALLOWANCE_MS);
 }
 
-/** A copy that was ordered to a dead DataNode is ordered again after this timeout, which is checked once per timeout. */
+/** A copy that was ordered to a dead DataNode is ordered again after this timeout, which is checked that often. */
 export const repairAllowanceMs = (conf: Configuration): number =>
   Math.min(2000 * orElse(() => conf.getInt('dfs.namenode.reconstruction.pending.timeout-sec'), 0), MAX_ALLOWANCE_MS);

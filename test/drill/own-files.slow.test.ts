@@ -24,7 +24,7 @@ const leftOutOf = ({ adapted }: RunResult): readonly string[] => adapted?.leftOu
 const failedOf = ({ expectations }: RunResult): readonly string[] =>
   expectations.flatMap(({ held, text }) => (held ? [] : text));
 
-test('the timers of the files apply, a fault lasts until its effect, and every report lists what is left out', async () => {
+test('your timers apply, a fault lasts until its effect, and every report lists what is left out', async () => {
   // The drill ends this fault after 10 s.
   const result = await run('kill-zkfc', { [SESSION]: '30000' });
   expect(result).toMatchObject({ verdict: 'passed', profile: 'production' });

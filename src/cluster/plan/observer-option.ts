@@ -32,7 +32,8 @@ export function withRecordedObservers(topology: Topology, dir: string, cluster: 
   const most = small.nameNodes.length - ELECTABLE;
   throw new LabError(
     'USAGE',
-    `--observers ${observers} leaves no standby NameNode: ${cluster.conf.sourceOf(key)}: ${key} lists only ${ids || 'one'}`,
+    `--observers ${observers} leaves no standby NameNode: ${cluster.conf.sourceOf(key)}: ${key} ` +
+      `lists only ${ids || 'one'}`,
     { remedy: `${most > 0 ? `Specify at most ${most}` : 'Omit the option'}, or add NameNodes to ${key}.` },
   );
 }

@@ -30,6 +30,8 @@ export interface RuntimeTraits {
   readonly startsSlowly: boolean;
   /** Whether its connections pass through the lab's relay, whose ports the kernel chooses. */
   readonly isRelayed: boolean;
+  /** Whether its ZooKeeper servers get the metrics provider that zoo.cfg names. */
+  readonly hasMetricsProvider: boolean;
 }
 
 export const OWN_TRAITS: RuntimeTraits = {
@@ -39,6 +41,7 @@ export const OWN_TRAITS: RuntimeTraits = {
   eventSource: 'reports',
   startsSlowly: false,
   isRelayed: false,
+  hasMetricsProvider: true,
 };
 
 export const APACHE_TRAITS: RuntimeTraits = {
@@ -48,6 +51,7 @@ export const APACHE_TRAITS: RuntimeTraits = {
   eventSource: 'log',
   startsSlowly: true,
   isRelayed: true,
+  hasMetricsProvider: false,
 };
 
 type Role = Pick<PlannedRole, 'id' | 'kind' | 'runtime'>;

@@ -8,6 +8,7 @@ import { metricsOf } from '../../config/zookeeper/web-faces.js';
 import type { Described } from './draft.js';
 import type { Lab, PlannedHost, PlannedRole } from './plan.js';
 import { shifted } from './port-shift.js';
+import { traitsOf } from './runtime-traits.js';
 
 export const SCRAPE_FILE = 'prometheus.yml';
 
@@ -25,7 +26,7 @@ function portOf(role: PlannedRole, host: PlannedHost, { cluster, ensemble }: Des
     const isEnabled = cluster.conf.get(ENDPOINT_KEY)?.toLowerCase() === 'true';
     return isEnabled ? (role.httpPort ?? 'they have no HTTP port') : `set ${ENDPOINT_KEY}=true`;
   }
-  if (role.runtime !== undefined) return "a lab runs Apache's servers without a metrics provider";
+  if (!traitsOf(role).hasMetricsProvider) return "a lab runs Apache's servers without a metrics provider";
   const zoo = zooFileFor(ensemble, host.name);
   const metrics = zoo && metricsOf(zoo);
   return metrics === undefined ? `set ${PROVIDER}` : shifted(metrics.endpoint.port, host.portShift);

@@ -45,7 +45,7 @@ export function adapt(drill: Drill, written: Site, own: Site): Drill {
   };
 }
 
-/** A drill's settings are part of its failure, and apply. The failover timers among them only shorten it, and do not. */
+/** A drill's settings are part of its failure, and apply. Its failover timers only shorten it, and do not. */
 function settingsOn(
   { conf, keys, map }: Site,
   { overrides }: Drill,
