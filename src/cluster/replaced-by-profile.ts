@@ -32,7 +32,8 @@ export function replacedByProfile(profile: Profile, origin: Origin): readonly st
 }
 
 export function replacedInLab(plan: Plan): readonly string[] {
-  if (plan.byHand) return [];
+  // A copy of the default cluster has only the lab's own values.
+  if (plan.byHand || (plan.shape !== undefined && plan.shape.topology === undefined)) return [];
   const overridden = Object.keys({ ...plan.shape?.config, ...plan.shape?.zoo });
   return replacedByProfile(chosenProfile(plan), { topology: originOf(plan), selected: selectionOf(plan), overridden });
 }
