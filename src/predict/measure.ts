@@ -48,7 +48,9 @@ export async function measure(stage: Stage, failure: Failure, options: MeasureOp
   const evidence: Evidence[] = [];
   const nameNodes = nameNodesOf(arena.map);
   // A takeover is heard of in virtual time: until then nobody needs to be asked forty times a second.
-  const calmMs = measured === 'silence' || arena.kind === 'live' ? undefined : CALM_MS;
+  // Before a pause, the probe must leave the active's connections idle.
+  const restMs = measured === 'pause' ? options.limitMs : CALM_MS;
+  const calmMs = measured === 'silence' || arena.kind === 'live' ? undefined : restMs;
   const probe = new Workload(host, nameNodes, { user, directory: '/probe', lanes: 0, pauseMs: PROBE_MS, calmMs });
   const stopListening = arena.listen({
     onEvent: (event) => {

@@ -3,7 +3,6 @@ import { seenBy } from '../base/cluster-map.js';
 import { LabError, messageOf } from '../base/errors.js';
 import { runInSim } from '../arena/sim.js';
 import { draftPlan, type Drafted } from '../cluster/plan/draft.js';
-import { sleep } from '../host/host.js';
 import { Application } from './application.js';
 import { failureOf } from './failure.js';
 import { limitOf } from './limit.js';
@@ -13,11 +12,10 @@ import { releaseOf } from './release.js';
 import type { Answer } from './runs.js';
 import type { Job, Sample } from './sample.js';
 import { openStage } from './stage.js';
-import { untilHealthPhase, untilSessionPhase } from './timer-phase.js';
+import { untilPhase } from './timer-phase.js';
 
 /** The virtual time that a run may take beyond the wait for its failure. */
 const SPARE_MS = 600_000;
-const MAX_IDLE = 'ipc.client.connection.maxidletime';
 
 /** The files of the last job. Most jobs of a thread have the same. */
 let last: { readonly key: string; readonly drafted: Promise<Drafted> } | undefined;
@@ -36,12 +34,7 @@ async function sampleOf(drafted: Drafted, job: Job, pauseMs?: number): Promise<S
   const { arena } = stage;
   const limitMs = await limitOf(drafted);
   const hasClient = job.omitsClient !== true && failure.measured !== 'end' && pauseMs !== Infinity;
-  const untilFault = async (): Promise<void> => {
-    // A cut is survived least if the next edit needs new connections to the JournalNodes.
-    if (failure.name === 'network-pause') await sleep(arena.clock, 2 * arena.conf.getInt(MAX_IDLE));
-    if (failure.timer === 'session') await untilSessionPhase(stage, quantile, failure.losesHost === true);
-    if (failure.timer === 'health') await untilHealthPhase(stage, quantile);
-  };
+  const untilFault = (): Promise<void> => untilPhase(stage, failure, quantile);
   const work = async (): Promise<Sample> => {
     try {
       const application = hasClient ? new Application(arena, backOff) : undefined;

@@ -2,6 +2,7 @@
 import { sleep } from '../host/host.js';
 import type { RunningQuorumPeer } from '../zookeeper/quorum-peer.js';
 import type { ClientConnection } from '../zookeeper/server/connection.js';
+import type { Failure } from './failure.js';
 import { found } from './found.js';
 import type { SimStage } from './stage.js';
 
@@ -12,9 +13,34 @@ const MOST_DELAY = 0.8;
 const MOST_STEPS = 6;
 const GRID = 20;
 const MOVE_POLL_MS = 100;
+const LONGEST_IDLE_MS = 30_000;
+
+/** Resolves when the failure would wait for its timer for the given quantile of all such waits. */
+export async function untilPhase(stage: SimStage, failure: Failure, quantile: number): Promise<void> {
+  const untilSession = (): Promise<void> => untilSessionPhase(stage, quantile, failure.losesHost === true);
+  if (failure.name === 'network-pause') await withIdleJournal(stage, untilSession);
+  else if (failure.timer === 'session') await untilSession();
+  else if (failure.timer === 'health') await untilHealthPhase(stage, quantile);
+}
+
+/** A cut is survived least if the next edit needs new connections to the JournalNodes. A roll keeps them open. */
+async function withIdleJournal({ arena }: SimStage, until: () => Promise<void>): Promise<void> {
+  const idleMs = arena.conf.getInt('ipc.client.connection.maxidletime') + MARGIN_MS;
+  let usedMs = arena.clock.nowMs();
+  const stopListening = arena.listen({
+    onEvent: ({ type }) => {
+      if (type === 'SegmentStarted') usedMs = arena.clock.nowMs();
+    },
+  });
+  for (let step = 0; step < MOST_STEPS && arena.clock.nowMs() < usedMs + idleMs; step++) {
+    await sleep(arena.clock, Math.min(usedMs + idleMs - arena.clock.nowMs(), LONGEST_IDLE_MS));
+    await until();
+  }
+  stopListening();
+}
 
 /** Resolves when the ZKFC's next health check is `quantile` of its interval away. */
-export async function untilHealthPhase({ arena, zkfc, healthyAtMs }: SimStage, quantile: number): Promise<void> {
+async function untilHealthPhase({ arena, zkfc, healthyAtMs }: SimStage, quantile: number): Promise<void> {
   const role = arena.lab.roles.get(zkfc?.id ?? '');
   if (role?.kind !== 'zkfc') return;
   const intervalMs = role.config.health.checkIntervalMs;
@@ -28,7 +54,7 @@ export async function untilHealthPhase({ arena, zkfc, healthyAtMs }: SimStage, q
  * Resolves when the session of the active's ZKFC, if it fell silent now, would expire after the given quantile of all
  * such waits. A wait is the timeout, less the time since the last ping, plus the rounding to the next tick.
  */
-export async function untilSessionPhase(stage: SimStage, quantile: number, losesHost: boolean): Promise<void> {
+async function untilSessionPhase(stage: SimStage, quantile: number, losesHost: boolean): Promise<void> {
   const { arena, zkfc } = stage;
   const { clock } = arena;
   const session = await sessionFor(stage, quantile);

@@ -13,13 +13,16 @@ import { openLiveArena } from '../../dist/arena/live.js';
 import { openLab } from '../../dist/cluster/lab.js';
 import { userName } from '../../dist/cluster/plan/surroundings.js';
 import { startLab } from '../../dist/index.js';
-import { FAILURES } from '../../dist/predict/failure.js';
+import { FAILURE_NAMES } from '../../dist/predict/failure-name.js';
+import { failureOf } from '../../dist/predict/failure.js';
 import { nameNodesOf, Workload } from '../../dist/workload/writer.js';
 import { WITH_METRICS } from '../examples/metrics.js';
 import { startPrometheus } from '../examples/prometheus.js';
 
 const WATCH_MS = 100_000;
-const CASES = [{ name: 'none', strike: async (): Promise<void> => {} }, ...FAILURES];
+const CASES = [{ name: 'none', strike: async (): Promise<void> => {} }, ...FAILURE_NAMES.map(failureOf)];
+/** Just below the default health timeout. */
+const GC_PAUSE_MS = 44_000;
 const rows = new Map<string, string>();
 
 vi.setConfig({ maxConcurrency: Number(process.env.LABS ?? 4) });
@@ -54,15 +57,15 @@ test.concurrent.for(CASES)('$name', async ({ name, strike }, { onTestFinished })
     ['active', 'standby', 'active-zkfc', 'zk-leader'].map(async (target) => (await arena.resolve([target]))[0]),
   );
   const beganMs = performance.now();
-  // The prediction calls the ZKFC as the simulator's superuser, whom a live lab does not know.
-  if (name === 'graceful-failover') await arena.command(['hdfs', 'haadmin', '-failover', active.id, standby.id]);
-  else await strike({ arena, active, standby, zkfc, leader: () => leader } as never);
+  await strike({ arena, user: options.user, active, standby, zkfc, leader: () => leader } as never);
+  const resumed = name === 'gc-pause' && setTimeout(GC_PAUSE_MS).then(() => arena.resume([active]));
   const firstMs = new Map<string, number>();
   while (performance.now() < beganMs + WATCH_MS) {
     for (const alert of await prometheus.firing())
       if (!firstMs.has(alert)) firstMs.set(alert, performance.now() - beganMs);
     await setTimeout(500);
   }
+  await resumed;
   const alerts = [...firstMs].map(([alert, ms]) => `${alert} ${Math.round(ms / 1000)}`);
   rows.set(name, `| \`${name}\` | ${alerts.join(', ') || 'None'} |`);
   expect(before).toEqual([]);

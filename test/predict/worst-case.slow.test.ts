@@ -46,3 +46,25 @@ test.for(['1', '2', '3'])('a host can be lost with the ZooKeeper leader if it ha
   // The followers wait 5 ticks of 2 s for their leader.
   expect(Math.round((together.ms - apart.ms) / 1000)).toBe(10);
 });
+
+// TCP repeats a connection request after 1, 3, 7 and 15 s, and an edit fails if the next one is after its timeout.
+test.for([
+  [10_000, 15_000, '120', 7000],
+  [10_000, 30_000, '120', 7000],
+  [20_000, 30_000, '120', 15_000],
+  [20_000, 40_000, '20', 15_000],
+])(
+  'with a journal timeout of %i ms, a session of %i ms and rolls every %s s, a cut of %i ms is survived',
+  async (row) => {
+    const [journalMs, sessionMs, roll, expectedMs] = row;
+    const source = directoryWith({
+      hadoop: {
+        ...{ 'dfs.qjournal.write-txns.timeout.ms': `${journalMs}`, 'ha.zookeeper.session-timeout.ms': `${sessionMs}` },
+        ...{ 'dfs.ha.log-roll.period': roll, 'dfs.ha.tail-edits.period': '10', 'ipc.client.connect.timeout': '20000' },
+      },
+    });
+    const timing = { quantile: 0, turn: 0, hitsLeader: false };
+    const job = { source, keys: {}, failure: 'network-pause', seed: 1, timing, hadoop: '3.3.6', omitsClient: true };
+    expect(Math.abs((await simulate(job)).sample.totalMs - expectedMs)).toBeLessThanOrEqual(400);
+  },
+);
