@@ -2,8 +2,8 @@
 import { openLiveArena, type LiveArena } from '../arena/live.js';
 import { controllerOf, mappedRoles, type MappedRole } from '../base/cluster-map.js';
 import { LabError } from '../base/errors.js';
-import { envOf, rolesOfPlan } from '../cluster/plan/plan.js';
-import { productOf, releaseText } from '../cluster/plan/releases.js';
+import { envOf } from '../cluster/plan/plan.js';
+import { releaseTextsOf } from '../cluster/plan/releases.js';
 import { limitOf } from '../cluster/plan/runtime-traits.js';
 import { userName } from '../cluster/plan/surroundings.js';
 import { isSettled, rolesOf } from '../observe/cluster-state.js';
@@ -69,14 +69,6 @@ async function answerOf(
   }
 }
 
-function runtimesText({ lab }: PrivateLab): string {
-  const roles = rolesOfPlan(lab.plan);
-  const releases = roles.flatMap((role) =>
-    role.runtime ? releaseText({ ...role.runtime, product: productOf(role) }) : [],
-  );
-  return [...new Set(releases)].join(' and ') || "halab's own roles";
-}
-
 /** Rejects LabError if no lab can be made of the files, or a release is not available. */
 export async function withMeasurements(report: Report, options: PredictOptions & PredictListener): Promise<Report> {
   const { profile, config, zoo, zookeeper, signal, onMeasure = () => {} } = options;
@@ -92,7 +84,7 @@ export async function withMeasurements(report: Report, options: PredictOptions &
       ...{ topology: report.source, profile, shape: { config, zoo }, runtimes: { hadoop, zookeeper }, signal },
       ...{ env: defaultEnvironment(), consent: { mode: 'stub', warn: () => {} }, onProgress: onMeasure },
     });
-    measuredOn = runtimesText(owned);
+    measuredOn = releaseTextsOf(owned.lab.plan).join(' and ') || "halab's own roles";
     const onStarted = (): void => say(`injecting the failure, predicted ${waitText(row.withoutWrites)}`);
     const within = { ...options, nameservice: report.nameservice };
     const answer = await answerOf(owned, row, within, onStarted).finally(owned.stop);

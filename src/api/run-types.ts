@@ -93,7 +93,7 @@ export interface PredictOptions {
   readonly config?: Settings | undefined;
   /** Lines of zoo.cfg that override the files. */
   readonly zoo?: Settings | undefined;
-  /** The budget: `30s`, `FAILURE=60s`, or a list of those. The result then has `budget`, and `advice` if it is missed. */
+  /** The budget: `30s`, `FAILURE=60s`, or a list of those. The result then has `budget` and any `advice`. */
   readonly maxOutage?: string | readonly string[] | undefined;
   /** Also run each failure in a private lab, on the releases `hadoop` and `zookeeper` if they are specified. */
   readonly measure?: boolean | undefined;

@@ -29,7 +29,7 @@ export async function writeOutput(file: string, text: string, hint = ''): Promis
   notice(`wrote ${file}${hint}`);
 }
 
-/** Empties a report's file before the work begins: a bad path fails early, and an old report cannot pass for this one. */
+/** Empties a report's file at the start: a bad path fails early, and an old report cannot pass for this one. */
 export async function reserveOutput(option: string, file: string | undefined): Promise<void> {
   if (file === undefined || file === '-') return;
   await writeFile(file, '').catch((cause: unknown) => {

@@ -134,9 +134,11 @@ footer { margin-top: 52px; color: var(--soft); font-size: 12.5px; border-top: 1p
 .document table, .document pre, .document figure { margin-bottom: 16px; }
 .document th { white-space: normal; } .document td { overflow-wrap: normal; }
 .document p { white-space: pre-line; } .document > ul { padding-left: 22px; }
-.verdict { font-size: 20px; font-weight: 650; } .verdict.passed, .verdict.failed { padding: 10px 16px; border-radius: 8px; }
+.verdict { font-size: 20px; font-weight: 650; }
+.verdict.passed, .verdict.failed { padding: 10px 16px; border-radius: 8px; }
 .bars div { display: grid; grid-template-columns: 1fr auto; gap: 0 12px; margin-bottom: 8px; font-size: 14px; }
-.bars span { min-width: 0; overflow-wrap: break-word; } .bars b { white-space: nowrap; font-variant-numeric: tabular-nums; }
+.bars span { min-width: 0; overflow-wrap: break-word; }
+.bars b { white-space: nowrap; font-variant-numeric: tabular-nums; }
 .bars svg { grid-column: 1 / 3; height: 20px; min-width: 0; }
 .bars ul { margin: 14px 0 0; padding: 0; list-style: none; color: var(--soft); font-size: 13px; columns: 300px; }
 .bars li svg { display: inline-block; width: 18px; height: 16px; margin-right: 8px; vertical-align: -3px; }

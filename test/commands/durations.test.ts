@@ -25,10 +25,10 @@ const values = [program(), simOptions()].flatMap(valuesOf);
 const times = values.filter(({ value }) => durationParser(value) !== undefined);
 
 /** Add a placeholder here only if its values are not durations. */
-const OTHER_PLACEHOLDERS = `a a..b address args arguments b by command dir directory drill drills file files for host
-  hosts i/n id ids image key=a..b[:steps] key=value language lessons level line mode n name name=value nameservice part
-  party path paths port ports profile rate role routes run runs shell source state target targets time times topology
-  version version|dir what`.split(/\s+/);
+const OTHER_PLACEHOLDERS = `a a..b address args arguments b budget by command dir directory drill drills file files for
+  host hosts i/n id ids image key=a..b[:steps] key=value language lessons level line mode n name name=value nameservice
+  part party path paths port ports profile rate role routes run runs shell source state target targets time times
+  topology version version|dir what`.split(/\s+/);
 
 /** Their names or descriptions suggest a duration. */
 const NOT_DURATIONS = [
@@ -40,6 +40,8 @@ const NOT_DURATIONS = [
   'halab explain --conf',
   // A duration with a sign, which `offsetMsOf` passes to the same parser.
   'halab clock step by',
+  // A duration after an optional name, which `parseBudget` passes to the same parser.
+  'halab predict --max-outage',
   'halab recipe --seed',
 ];
 

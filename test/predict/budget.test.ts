@@ -144,13 +144,10 @@ describe('a budget', () => {
     [['30s', '40s'], undefined, 'the general budget is specified twice'],
     [['host-dark=30s'], ['active-killed'], 'host-dark is not among the selected failures'],
   ])('%j is refused', ([entries, chosen, problem]) => {
-    let error;
-    try {
-      parseBudget(entries, chosen);
-    } catch (thrown) {
-      error = thrown;
-    }
-    expect(`${error?.code} ${error?.message} ${error?.remedy}`).toMatch(new RegExp(`^USAGE .*${problem}`));
+    const error = expect.toSatisfy(
+      ({ code, message, remedy }) => code === 'USAGE' && `${message} ${remedy}`.includes(problem),
+    );
+    expect(() => parseBudget(entries, chosen)).toThrow(error);
   });
 });
 
@@ -213,7 +210,7 @@ describe('reports', () => {
   test('the page has the verdict, a bar for each failure, the advice and the findings', async () => {
     const html = predictionHtml(await named(['30s']));
     expect(html).toMatch(
-      /verdict failed">The budget is missed[^]*class="bars"[^]*What to change[^]*What that costs[^]*Warning: /,
+      /verdict failed">The budget is missed.*class="bars".*What to change.*What that costs.*Warning: /s,
     );
     expect(html).toContain('NameNode could then cause a needless failover after 26.0 s, instead of 45.0 s.</p>');
     expect(html.match(/<div><span>/g)).toHaveLength(FAILURE_NAMES.length);
@@ -226,7 +223,7 @@ describe('reports', () => {
   test('Markdown has the same, and keeps text as text', async () => {
     const markdown = predictionMarkdown(await named(['30s']));
     expect(markdown).toMatch(/^active-frozen +D{12}\|D{15}S +67\.5 s$/m);
-    expect(markdown).toMatch(/\*\*The budget is missed\.\*\*[^]*```xml\n<!-- core-site[^]*### Warning: /);
+    expect(markdown).toMatch(/\*\*The budget is missed\.\*\*[\s\S]*```xml\n<!-- core-site[\s\S]*### Warning: /);
     expect(markdown).toContain('&lt;script&gt;\\[a\\](b)');
     expect(predictionMarkdown(await named(undefined))).toContain('ends by itself is 67.5 s (active-frozen)');
   });

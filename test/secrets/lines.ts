@@ -19,7 +19,8 @@ export const WITHOUT_LAB = [
     'halab runbook unblock-fencing --cluster conf --full',
     'halab check --cluster conf --dry-run',
   ),
-  `halab predict conf --failure active-killed --runs 2 --max-outage 1s ${SET} ${REPORTS('predict')} --junit out/predict.xml; test -s out/predict.xml`,
+  `halab predict conf --failure active-killed --runs 2 --max-outage 1s ${SET} ${REPORTS('predict')} ` +
+    `--junit out/predict.xml; test -s out/predict.xml`,
   'halab runbook unblock-fencing --cluster conf --script out/runbook.sh',
   'halab runbook hand-over --cluster conf --ansible out/ansible',
   'halab drill run drill.yaml --sim --record --verbose',

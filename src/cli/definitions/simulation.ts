@@ -23,7 +23,7 @@ export function addSimulationCommands(halab: HalabCommand): void {
     )
     .argument('<topology>', 'Topology file, or a Hadoop configuration directory with or without a zoo.cfg')
     .option(
-      '--max-outage <[failure=]time>',
+      '--max-outage <budget>',
       'Exit with 1 if an outage is longer, such as 30s or host-dark=1m, or a finding is an error; can be repeated',
       (entry: string, before: readonly string[] = []) => [...before, entry],
     )

@@ -27,6 +27,13 @@ export const productOf = ({ kind }: Pick<PlannedRole, 'kind'>): Product =>
 
 export const releaseText = ({ product, version }: Release): string => `${PRODUCTS[product].name} ${version}`;
 
+/** The releases that the roles run, each once. */
+export function releaseTextsOf(plan: Plan): readonly string[] {
+  const textOf = (role: PlannedRole): string | [] =>
+    role.runtime === undefined ? [] : releaseText({ ...role.runtime, product: productOf(role) });
+  return [...new Set(rolesOfPlan(plan).flatMap(textOf))].sort();
+}
+
 /** `3.4` for `3.4.3`. */
 export const lineOf = (version: string): string => version.split('.', 2).join('.');
 

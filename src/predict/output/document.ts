@@ -29,6 +29,9 @@ const list = (items: readonly string[]): readonly Block[] => (items.length === 0
 
 const capitalized = (text: string): string => text.replace(/^./, (first) => first.toUpperCase());
 
+/** Two searches for the same pause can differ by this much. */
+const NOISE_MS = 500;
+
 const INTRODUCTION =
   'HDFS stores files on many machines. One server, the active NameNode, must accept every change. If it fails, a ' +
   'standby takes over, which is called a failover. Until then nobody can write, and that is an outage.';
@@ -40,14 +43,15 @@ const TERMS = [
   'ZooKeeper: the servers that hold the lock which says who is active. A ZKFC keeps it as long as its session lasts.',
   'Fencing: making sure that the old active NameNode has stopped, before another one takes over.',
   'JournalNodes: the servers that record each change. A majority of them must answer.',
-  'GC pause: a time in which a Java program stands still to free memory.',
+  'GC pause: a time in which a Java program stops to free memory.',
 ];
 
 /** What a reader who stops after the verdict still needs to know. */
 function summaryOf(report: Report): readonly string[] {
   const { advice, budget } = report;
   const unjudged = report.predicted.filter((row) => row.lastsUntilRepair && !words.judgedOf(report, row.failure));
-  const shorter = advice?.isPossible === true ? advice.pauses.filter(({ before, after }) => before.ms !== after.ms) : [];
+  const pauses = advice?.isPossible === true ? advice.pauses : [];
+  const shorter = pauses.filter(({ before, after }) => (after.ms ?? Infinity) < (before.ms ?? 0) - NOISE_MS);
   const prices = shorter.map(
     ({ pause, before, after }) =>
       ` A pause of ${words.PAUSED[pause]} could then cause a needless failover after ${words.waitText(after)}, ` +

@@ -18,7 +18,8 @@ function blockHtml(block: Block): string {
     case 'table': {
       const [titles = [], ...rows] = block.cells;
       return [
-        `<div class="scroll"><table><thead><tr>${titles.map((title) => `<th>${xmlText(title)}</th>`).join('')}</tr></thead>`,
+        '<div class="scroll"><table>',
+        `<thead><tr>${titles.map((title) => `<th>${xmlText(title)}</th>`).join('')}</tr></thead>`,
         ...rows.map((cells) => row(cells.map((text) => [text.replace(/(\d) (?=s|min)/, '$1\u00a0'), '']))),
         '</table></div>',
       ].join('\n');

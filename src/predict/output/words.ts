@@ -83,6 +83,7 @@ export function verdictSentences(report: Report): readonly string[] {
     return judged?.isMet === true && !isWithin(clientWait, judged.budgetMs);
   });
   const [first] = missed;
+  const verb = missed.length === 1 ? 'misses' : 'miss';
   return [
     budget.isMet ? 'The budget is met.' : 'The budget is missed.',
     ...(budget.isMet ? [`The longest outage that is judged is ${longest}.`] : []),
@@ -90,7 +91,7 @@ export function verdictSentences(report: Report): readonly string[] {
     ...(first === undefined
       ? []
       : [
-          `${missed.length} of ${plural(budget.failures.length, 'failure')} ${missed.length === 1 ? 'misses' : 'miss'} ` +
+          `${missed.length} of ${plural(budget.failures.length, 'failure')} ${verb} ` +
             `it. The worst is ${first.failure} (${failureOf(first.failure).title}): it ${missText(report, first)}.`,
         ]),
     ...(errors === 0 ? [] : [`The configuration has ${plural(errors, 'error')}, which the findings describe.`]),

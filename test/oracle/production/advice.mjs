@@ -31,10 +31,10 @@ function predictor(hadoop) {
 export function paste(xml, dir, omitted) {
   for (const part of xml.split('\n\n')) {
     const file = join(dir, /^<!-- (\S+) -->/.exec(part)[1]);
-    for (const [property, name] of part.matchAll(/<property>[^]*?<name>(.*?)<\/name>[^]*?<\/property>/g)) {
+    for (const [property, name] of part.matchAll(/<property>[\s\S]*?<name>(.*?)<\/name>[\s\S]*?<\/property>/g)) {
       if (name === omitted) continue;
       const text = readFileSync(file, 'utf8');
-      const old = text.match(/<property>[^]*?<\/property>/g).find((each) => each.includes(`<name>${name}</name>`));
+      const old = text.match(/<property>[\s\S]*?<\/property>/g).find((each) => each.includes(`<name>${name}</name>`));
       if ((old !== undefined) !== property.includes('replaces')) throw new Error(`${name}: wrong place`);
       writeFileSync(file, text.replace(old ?? '</configuration>', old ? property : `${property}\n</configuration>`));
     }
