@@ -123,7 +123,9 @@ export async function predict(options: PredictOptions): Promise<Report> {
   const isStandalone = drafted !== undefined && drafted.ensemble.servers.length < 2;
   const failures = automatic.filter((name) => !isStandalone || name !== 'zookeeper-leader-killed');
   const profileInForce = drafted?.draft.profile ?? profile ?? 'production';
+  const overridden = Object.keys({ ...options.keys?.hadoop, ...options.keys?.zoo });
   const notes = [
+    ...(overridden.length === 0 ? [] : [`the results assume the values of --set for ${overridden.join(', ')}`]),
     ...subject.notes,
     ...(runs < options.runs ? ['no times are predicted, because no NameNode becomes active with these files'] : []),
     ...(runs > 0 && resolvesJournalNames(subject.conf)

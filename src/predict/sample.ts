@@ -6,7 +6,7 @@ import { PHASES, type Phase } from '../account/failover.js';
 import type { Failure } from './failure.js';
 import type { Timing } from './timing.js';
 
-/** So long an application is waited for once HDFS serves again. */
+/** How long a run waits for the application after HDFS serves again. */
 export const CLIENT_LIMIT_MS = 120_000;
 
 export interface Job {

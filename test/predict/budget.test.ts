@@ -79,6 +79,7 @@ describe('the table', () => {
     const keys = { hadoop: { [HEALTH]: '5000' }, zoo: { syncLimit: '20' } };
     const report = await predicted(undefined, {}, { keys });
     expect(report.predicted.at(-1).withoutWrites).toEqual({ kind: 'ends', ms: 5000 });
+    expect(report.notes).toContain(`the results assume the values of --set for ${HEALTH}, syncLimit`);
     expect(report.findings.map(({ id }) => id)).toEqual(['session-shorter-than-sync', 'health-impatient']);
   });
 });

@@ -43,7 +43,7 @@ export interface RolesBlock {
 export const faultsOn = ({ history }: Scene, names: readonly string[]): readonly FaultInForce[] =>
   history.status.faults.filter((fault) => concerned(fault).some((party) => party === '*' || names.includes(party)));
 
-/** A role's state. The full form adds for how long it has been dead or paused, or whom it fences. */
+/** A role's state. The full form adds how long it has been dead or paused, or the target of its fence. */
 export function stateSpans(scene: Scene, role: RoleStatus): { readonly brief: Span; readonly full: Span } {
   const { history, nowMs } = scene;
   const { fence } = history.protocol.zkfc.controllers.get(role.id) ?? {};
