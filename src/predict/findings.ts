@@ -3,6 +3,7 @@ import { LabError } from '../base/errors.js';
 import { conditionOf, type ConditionRef } from '../conditions/catalogue.js';
 import { stepsToChange } from '../conditions/changes.js';
 import { THE_LAB } from '../config/hadoop/for-lab.js';
+import { COMMAND_LINE } from '../config/hadoop/load.js';
 import { isRefusedByApache } from './apache-refusals.js';
 import { SEVERITIES, type Finding, type Rule, type Said } from './finding.js';
 import { CLASS_RULES } from './rules/classes.js';
@@ -130,7 +131,7 @@ function isAboutFiles({ conf }: Subject, { where }: Said): boolean {
 
 function originOf({ conf }: Subject, { where }: Said): Finding['origin'] {
   const isSet = where.some(({ key, line }) => line !== undefined && !conf.resourceOf(key)?.endsWith('-default.xml'));
-  return isSet || where.length === 0 ? 'files' : 'defaults';
+  return isSet || where.some(({ file }) => file === COMMAND_LINE) || where.length === 0 ? 'files' : 'defaults';
 }
 
 /** `file: line N: key: problem`, or `key in file: line N: problem`. */

@@ -5,7 +5,7 @@
  */
 import { dirname } from 'node:path';
 import { LabError } from '../base/errors.js';
-import type { KeyOverrides } from '../cluster/plan/draft.js';
+import { zooOverlayOf, type KeyOverrides } from '../cluster/plan/draft.js';
 import { readCluster } from '../cluster/plan/hadoop-conf.js';
 import { formAmong } from '../config/host-forms.js';
 import { selectFiles } from '../cluster/plan/select-files.js';
@@ -18,7 +18,8 @@ import type { Copies } from '../config/hadoop/copies.js';
 import { withImageDirectories } from '../config/hadoop/image-defaults.js';
 import { unreadFileWarnings } from '../config/unread-files.js';
 import { forLab, SHARED_DIRECTORY, wholeCluster } from '../config/hadoop/for-lab.js';
-import type { LoadedConfiguration } from '../config/hadoop/load.js';
+import type { Overlay } from '../config/zookeeper/zoo-file.js';
+import { COMMAND_LINE, type LoadedConfiguration } from '../config/hadoop/load.js';
 import {
   keySet,
   nameNodeIds,
@@ -118,8 +119,9 @@ export async function readSubject(
   path: string,
   hadoop?: string,
   environment: NodeJS.ProcessEnv = {},
-  { hadoop: properties = {}, zoo: overlay = {} }: KeyOverrides = {},
+  { hadoop: properties = {}, zoo: lines }: KeyOverrides = {},
 ): Promise<Subject> {
+  const overlay = zooOverlayOf(lines);
   const selected = selectFiles(path, undefined, { env: environment, command: 'predict' });
   const { given: topology, dir, zoo: zooFiles, choice } = selected;
   const release = releaseOf(hadoop ?? topology?.runtimes?.['hadoop']);
@@ -170,7 +172,7 @@ interface SubjectFiles extends Pick<Subject, 'dir' | 'release'> {
   readonly environment: NodeJS.ProcessEnv;
   readonly zooFiles: EnsembleFiles;
   /** The lines that `zooAsWritten` adds to each zoo.cfg. */
-  readonly overlay?: KeyOverrides['zoo'];
+  readonly overlay?: Overlay;
   zooAsWritten(file: string): ZooFile;
   zooInLab(file: string, quorum: readonly HostPort[]): Promise<ZooFile | undefined>;
 }
@@ -275,7 +277,7 @@ export function hadoopWhere(conf: LoadedConfiguration, key: string): Where {
   return {
     key: conf.writtenAs(key),
     value,
-    file: found?.[1],
+    file: conf.sourceOf(key) === COMMAND_LINE ? COMMAND_LINE : found?.[1],
     line: found === null ? undefined : Number(found[2]),
   };
 }

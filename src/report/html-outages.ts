@@ -36,10 +36,11 @@ function barsOf(list: OutageList): readonly Bar[] {
 
 export function outagesHtml(name: string, list: OutageList): string {
   const [titles = [], ...cells] = outageCells(list);
-  const rows = cells.map((texts) => row(texts.map((text, at) => [text, at < texts.length - 1 ? 'name' : ''])));
+  const rows = cells.map((texts) => row(texts.map((text, at) => [text, at === 1 ? 'name' : ''])));
   const columns = titles.map((title) => title.toLowerCase());
   const notes = [...(rows.length === 0 ? [noOutageText(list)] : []), ...listNotes(list)];
   return htmlPage(`Outages of ${name}`, [
+    '<div class="document">',
     `<h1>Outages of ${xmlText(name)}</h1>`,
     ...(rows.length === 0
       ? []
@@ -50,5 +51,6 @@ export function outagesHtml(name: string, list: OutageList): string {
           section('In order of time', columns, rows),
         ]),
     ...notes.map((note) => `<p>${xmlText(note)}</p>`),
+    '</div>',
   ]);
 }

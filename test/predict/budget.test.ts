@@ -81,6 +81,16 @@ describe('the table', () => {
     expect(report.predicted.at(-1).withoutWrites).toEqual({ kind: 'ends', ms: 5000 });
     expect(report.notes).toContain(`the results assume the values of --set for ${HEALTH}, syncLimit`);
     expect(report.findings.map(({ id }) => id)).toEqual(['session-shorter-than-sync', 'health-impatient']);
+    expect(report.findings.map(({ origin }) => origin)).toEqual(['files', 'files']);
+    expect(text(report)).toContain('the command line: syncLimit = 20\n');
+    expect(text(report)).toContain(`the command line: ${HEALTH} = 5000\n`);
+  });
+
+  test.for([
+    [{ hadoop: { 'ha.helth-monitor.rpc-timeout.ms': '1' } }, `did you mean ${HEALTH}?`],
+    [{ zoo: { tickTime: 'abc' } }, 'the command line: tickTime: "abc" is not a whole number'],
+  ])('--set with %j gets a finding', async ([keys, title]) => {
+    expect((await predicted(undefined, {}, { keys })).findings[0].title).toContain(title);
   });
 });
 

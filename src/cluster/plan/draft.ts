@@ -14,7 +14,7 @@ import { withoutFiles, type Copies } from '../../config/hadoop/copies.js';
 import { clusterServices, hadoopCluster, type HadoopCluster } from '../../config/hadoop/cluster.js';
 import { THE_LAB } from '../../config/hadoop/for-lab.js';
 import { withoutEffect } from '../../config/hadoop/keys.js';
-import type { ReleaseDefaults } from '../../config/hadoop/load.js';
+import { COMMAND_LINE, type ReleaseDefaults } from '../../config/hadoop/load.js';
 import { misspelt } from '../../config/hadoop/misspelt.js';
 import { sourceWarnings } from '../../config/hadoop/source-warnings.js';
 import { whyNobodyTakesOver } from '../../config/hadoop/without-ha.js';
@@ -29,6 +29,7 @@ import { deriveTopology, hasSome } from '../../config/topology.js';
 import { otherPlaceholders, placeholderWarnings } from '../../config/placeholders.js';
 import { unreadFileWarnings } from '../../config/unread-files.js';
 import type { ZooFile } from '../../config/zoo.js';
+import type { Overlay } from '../../config/zookeeper/zoo-file.js';
 import { hiddenKindWarnings, isProjectOf, withCompose } from './compose-hosts.js';
 import { dataNodeHosts, withDataNodeIds } from './data-node-hosts.js';
 import { unserved } from './draft-checks.js';
@@ -86,6 +87,12 @@ export interface KeyOverrides {
   /** Lines of zoo.cfg. */
   readonly zoo?: Readonly<Record<string, string>>;
 }
+
+/** The lines of zoo.cfg in `KeyOverrides`, with the source that messages name. */
+export const zooOverlayOf = (lines: KeyOverrides['zoo'] = {}): Overlay =>
+  Object.fromEntries(
+    Object.entries(lines).map(([key, value]) => [key, { key, raw: value, value, line: 0, file: COMMAND_LINE }]),
+  );
 
 export interface DraftOverrides extends Pick<ReadOptions, 'edits' | 'envDir'> {
   readonly name?: string | undefined;
@@ -192,7 +199,7 @@ async function describe(
   const { dir: hadoopDir, sites, zoo: files } = selected;
   checkDirectoryOrManifest(hadoopDir);
   const commandLine = { properties: Object.entries(hadoop) };
-  const overlay = { ...OVERLAYS[profile].zoo, ...zoo };
+  const overlay = { ...OVERLAYS[profile].zoo, ...zooOverlayOf(zoo) };
   const options = { profile, commandLine, inLab: true, scripts, env, defaults, isKerberized, edits, envDir };
   const isBook = hasSome(files) && sites.length === 0;
   const book = isBook ? await readForLab(files, { hadKerberos: false, quorum: [], overlay, scripts, env }) : undefined;

@@ -3,6 +3,7 @@
  * hosts of that cluster (keys, passwords, the file that names the servers), is answered by a copy that does without.
  * Whatever is changed is told. A server outside any lab gets none of it.
  */
+import type { Overlay } from '../../config/zookeeper/zoo-file.js';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { LabError } from '../../base/errors.js';
@@ -42,7 +43,7 @@ export interface Surroundings {
   readonly hadKerberos: boolean;
   /** Where clients look for the servers. */
   readonly quorum: readonly HostPort[];
-  readonly overlay: Readonly<Record<string, string>>;
+  readonly overlay: Overlay;
   readonly scripts?: ScriptPolicy | undefined;
   readonly env?: NodeJS.ProcessEnv | undefined;
 }

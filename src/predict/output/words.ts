@@ -2,6 +2,7 @@
 import { basename, isAbsolute, relative } from 'node:path';
 import { durationText } from '../../base/duration.js';
 import { xmlText } from '../../base/xml-text.js';
+import { COMMAND_LINE } from '../../config/hadoop/load.js';
 import { PHASE_WORDS, plural } from '../../report/words.js';
 import type { Advice, Change, Obstacle } from '../advice.js';
 import type { Judged } from '../budget.js';
@@ -153,7 +154,8 @@ export const oneLine = (value = ''): string =>
 export function whereText({ key, value, file, line }: Where): string {
   const place = file === undefined ? 'default' : line === undefined ? shortPath(file) : `${shortPath(file)}:${line}`;
   const said = value === undefined ? (file === undefined ? `${key} is not set` : key) : `${key} = ${oneLine(value)}`;
-  return file !== undefined && line === undefined ? `${place}: ${said} (not set there)` : `${place}: ${said}`;
+  const isAbsent = file !== undefined && file !== COMMAND_LINE && line === undefined;
+  return isAbsent ? `${place}: ${said} (not set there)` : `${place}: ${said}`;
 }
 
 /** A key that the user's files lack goes where Hadoop documents it. */
@@ -182,7 +184,7 @@ export function adviceXml({ changes }: Changes): string {
 
 export const adviceHeadline = ({ changes }: Changes): string =>
   `Changing ${plural(changes.length, 'setting')} brings the outages within the budget. ` +
-  'The ZKFCs read them when they start.';
+  'The ZKFCs read their files when they start.';
 
 export const changeText = ({ from, value, risk }: Change): string =>
   `${from.key}, from ${oneLine(from.value)} to ${value}: ${risk}`;
