@@ -40,8 +40,6 @@ const NOT_DURATIONS = [
   'halab explain --conf',
   // A duration with a sign, which `offsetMsOf` passes to the same parser.
   'halab clock step by',
-  // A duration after an optional name, which `parseBudget` passes to the same parser.
-  'halab predict --max-outage',
   'halab recipe --seed',
 ];
 
