@@ -110,8 +110,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
     expect(strayProcesses(labDir('book'))).toEqual([]);
     expect(existsSync(join(labDir('book'), 'm1/root/hdfs/namenode/current/VERSION'))).toBe(true);
   },
-  'halab predict configs/book --findings': async (perform) => {
-    expect(await perform()).toContain('dfs.ha.fencing.methods');
+  'halab predict configs/book': async (perform) => {
+    expect(await perform()).toMatch(/^active-frozen .*dfs\.ha\.fencing\.methods/ms);
     expect(strayProcesses(labDir('book'))).toEqual([]);
   },
   'halab up configs/book --name mine': async (perform) => {
