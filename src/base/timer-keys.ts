@@ -1,5 +1,6 @@
 /** The configuration keys of the timers that a failover can wait for. */
 
+export const CHECK_INTERVAL = 'ha.health-monitor.check-interval.ms';
 export const HEALTH_TIMEOUT = 'ha.health-monitor.rpc-timeout.ms';
 export const THREAD_DUMP_TIMEOUT = 'dfs.ha.zkfc.nn.http.timeout.ms';
 export const SESSION_TIMEOUT = 'ha.zookeeper.session-timeout.ms';

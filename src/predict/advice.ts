@@ -1,7 +1,7 @@
 /** For a missed budget: the change of the timers that meets it and its price, or what prevents that. */
 import { PHASES, type Phase } from '../account/failover.js';
-import { isInTicks } from '../base/timer-keys.js';
-import { additionsOf, CHECK_INTERVAL, type Addition } from './apache.js';
+import { CHECK_INTERVAL, isInTicks } from '../base/timer-keys.js';
+import { additionsOf, type Addition } from './apache.js';
 import type { Budget } from './budget.js';
 import type { FailureName } from './failure-name.js';
 import { PAUSE_NAMES, type PauseName } from './failure.js';

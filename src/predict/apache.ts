@@ -1,10 +1,9 @@
 /** What simulated runs cannot show: the time that Apache's programs add, and keys that matter only there. */
 import type { Phase } from '../account/failover.js';
+import { CHECK_INTERVAL } from '../base/timer-keys.js';
 import type { FailureName } from './failure-name.js';
 import { failureOf } from './failure.js';
 import type { Growth, Scale } from './scale.js';
-
-export const CHECK_INTERVAL = 'ha.health-monitor.check-interval.ms';
 
 /** Keys that have no effect in a simulated run, which has few edits and detects a broken connection at once. */
 export function unseenKeys(failure: FailureName, phase: Phase): readonly string[] {

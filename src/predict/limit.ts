@@ -14,7 +14,7 @@ export function serverConfigs({ draft, zooConfig }: Drafted): Promise<readonly Q
 }
 
 /** The configuration of each ZKFC of the nameservice that fails. */
-export function zkfcConfigs({ draft, cluster }: Drafted): readonly ZkfcConfig[] {
+function zkfcConfigs({ draft, cluster }: Drafted): readonly ZkfcConfig[] {
   if (!draft.automaticFailover) return [];
   return nameNodesOfPlan(draft).map(({ nameNodeId = '' }) =>
     zkfcConfigFrom(cluster.conf, { nameserviceId: draft.nameservice, nameNodeId }),

@@ -1,5 +1,6 @@
 /** What is predicted of a configuration: its failures with their times and keys, a varied key, and the findings. */
 import type { ReleaseBugs } from '../bugs/release-bugs.js';
+import { CHECK_INTERVAL } from '../base/timer-keys.js';
 import type { Drafted } from '../cluster/plan/draft.js';
 import { zooFileFor } from '../config/ensemble.js';
 import { PHASES, type Phase } from '../account/failover.js';
@@ -11,7 +12,7 @@ import type { Verdict } from './budget.js';
 import type { Answer } from './runs.js';
 import type { Simulation } from './simulation.js';
 import { worstCaseOf, type Wait, type WorstCase } from './wait.js';
-import { additionsOf, APPLICATION_KEYS, CHECK_INTERVAL, unseenKeys, type Addition } from './apache.js';
+import { additionsOf, APPLICATION_KEYS, unseenKeys, type Addition } from './apache.js';
 import { keysInEffect } from './roles.js';
 import { outcomeOf, type Outcome, type Sample } from './sample.js';
 import type { Scale } from './scale.js';

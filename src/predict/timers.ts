@@ -5,7 +5,6 @@ import type { Drafted } from '../cluster/plan/draft.js';
 import type { QuorumPeerConfig } from '../config/quorum-peer-config.js';
 import type { ZkfcConfig } from '../zkfc/config.js';
 import { serverConfigs } from './limit.js';
-import { CHECK_INTERVAL } from './apache.js';
 import { hasFenceAfterSsh } from './rules/fencing.js';
 import { SHORTEST_HEALTH_TIMEOUT_MS } from './rules/health.js';
 import { SHORTEST_SESSION_MS, SHORTEST_SESSION_TICKS } from './rules/session.js';
@@ -117,7 +116,7 @@ const kindsOf = (servers: readonly QuorumPeerConfig[], isFencedAfterSsh: boolean
     risk: 'Every Hadoop program that reads this file uses up its connection retries sooner.',
   },
   {
-    plainKey: CHECK_INTERVAL,
+    plainKey: KEYS.CHECK_INTERVAL,
     valueIn: ({ health }) => health.checkIntervalMs,
     floor: 1000,
     whyNoLower: DEFAULT,
