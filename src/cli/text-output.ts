@@ -1,6 +1,5 @@
 /** Chooses the width, colour and character set of results, and prints them. */
 import { writeFile } from 'node:fs/promises';
-import { LabError, messageOf } from '../base/errors.js';
 import type { TextStyle } from '../report/text-page.js';
 import { outputStream } from '../tools/shared/embedding.js';
 import { notice, writeOut } from '../tools/shared/terminal.js';
@@ -29,13 +28,7 @@ export async function writeOutput(file: string, text: string, hint = ''): Promis
   notice(`wrote ${file}${hint}`);
 }
 
-/** Empties a report's file at the start: a bad path fails early, and an old report cannot pass for this one. */
-export async function reserveOutput(option: string, file: string | undefined): Promise<void> {
-  if (file === undefined || file === '-') return;
-  await writeFile(file, '').catch((cause: unknown) => {
-    throw new LabError('USAGE', `${option} ${file}: ${messageOf(cause)}`, {
-      remedy: 'Give a file in a directory that exists and is writable.',
-      cause,
-    });
-  });
+/** Empties a JUnit report at the start, so that CI cannot take an earlier one for the result of this run. */
+export async function clearJunit(file: string | undefined): Promise<void> {
+  if (file !== undefined && file !== '-') await writeFile(file, '');
 }

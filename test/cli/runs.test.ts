@@ -79,7 +79,7 @@ describe('recorded runs', () => {
     expect(await halab('show', first, second)).toMatchObject({ code: 2 });
     expect(await halab('show', first, second, '--html', at('b.html'))).toMatchObject({ code: 2 });
     expect(await halab('show', 'latest', '--html', at('none/b.html'))).toMatchObject({
-      code: 1,
+      code: 2,
       err: expect.stringContaining(at('none/b.html')),
     });
   });

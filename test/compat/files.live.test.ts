@@ -62,7 +62,7 @@ describe.each(sampledReleases)('files of release $name', (release) => {
     cpSync(join(dir, 'conf'), copy, { recursive: true });
     const { files } = await jsonOf('conf', copy, '--dir', lab);
     expect(files.map((file) => readFileSync(file, 'utf8').includes('written by halab conf'))).toEqual(
-      Array(5).fill(true),
+      Array(6).fill(true),
     );
   });
 });

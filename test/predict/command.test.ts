@@ -1,4 +1,6 @@
 /** `halab predict` as a program: exit codes, usage, JSON. Findings alone: no runs. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { main } from '../../src/cli/main.js';
 import { directoryWith } from './files.js';
@@ -125,13 +127,34 @@ describe('halab predict', () => {
     ['a budget for the median', ['--max-outage', '30s', '--runs', '1'], 'a single run is the median'],
     ['a budget for a varied key', ['--max-outage', '30s', '--vary', 'tickTime=1,2'], 'cannot be combined with --vary'],
     ['JUnit without a budget', ['--junit', 'x.xml'], '--junit requires --max-outage'],
-    ['two reports on the standard output', ['--markdown', '-', '--json'], 'both use the standard output'],
+    ['two reports on the standard output', ['--markdown', '-', '--json'], '--markdown -: --json writes there too'],
     ['a report in no directory', ['--html', '/no/such/report.html'], '--html /no/such/report.html: '],
     ['a picture of nothing', ['--svg', 'x.svg'], '--svg requires --vary'],
   ])('%s is wrong usage', async (_what, args, text) => {
     const { code, err } = await halab(bad, ...args);
     expect(code).toBe(2);
     expect(err).toContain(text);
+  });
+
+  test.each([['--html'], ['--markdown'], ['--junit', '--max-outage', '30s'], ['--svg', '--vary', 'tickTime=1,2']])(
+    '%s does not overwrite a configuration file',
+    async (option, ...more) => {
+      const dir = directoryWith({ files: { 'topology.yaml': 'name: mine\n' } });
+      for (const file of ['hdfs-site.xml', 'zoo.cfg', 'topology.yaml'].map((name) => join(dir, name))) {
+        const before = readFileSync(file, 'utf8');
+        const { code, err } = await halab(dir, option, file, ...more);
+        expect([code, readFileSync(file, 'utf8')]).toEqual([2, before]);
+        expect(err).toContain(`${option} ${file}: the file exists`);
+      }
+    },
+  );
+
+  test('a run that fails keeps the earlier report, and leaves no earlier verdict for CI', async () => {
+    const [html, junit] = ['report.html', 'report.xml'].map((name) => join(directoryWith(), name));
+    writeFileSync(html, '<p>earlier</p>');
+    writeFileSync(junit, '<testsuites failures="0"/>');
+    expect((await halab('/no/such/place', '--max-outage', '30s', '--html', html, '--junit', junit)).code).toBe(1);
+    expect([html, junit].map((file) => readFileSync(file, 'utf8'))).toEqual(['<p>earlier</p>', '']);
   });
 
   test('no such directory', async () => {

@@ -42,8 +42,7 @@ export async function explainCommand(given: readonly string[], options: Options)
   const paths = given.filter((path) => path !== '-');
   const usesStdin = given.length === 0 || given.includes('-');
   const number = options.incident === undefined ? undefined : wholeNumber('--incident', options.incident, 1);
-  const outputs = outputsOf(options);
-  checkDestinations(outputs, inputsOf(paths, usesStdin, options.conf));
+  const outputs = checkDestinations(options, inputsOf(paths, usesStdin, options.conf));
   if (usesStdin && process.stdin.isTTY) notice('Paste the log lines, then press Ctrl-D on an empty line.');
 
   const progress = progressLine();
@@ -52,26 +51,17 @@ export async function explainCommand(given: readonly string[], options: Options)
     if (read.bytes > 1024 * 1024) progress.show(progressText(read));
   };
   const found = select(await explain(sources, { ...options, onProgress }).finally(progress.clear), number);
-  const isOnlyJson = options.json === true && outputs.size === 1 && options.record !== true;
+  const isOnlyJson = options.json === true && outputs.length === 1 && options.record !== true;
   const explanation = isOnlyJson ? found : withDisplayNames(found);
 
   const drilled = options.drill === undefined ? undefined : await drillOf(explanation);
   const drill = drilled === undefined || drilled instanceof LabError ? null : drilled.reproduction;
   if (options.json === true) printJson(options.drill === undefined ? found : { ...found, drill });
-  else if (![...outputs.values()].includes('-')) printPage(explanationText(explanation, textStyle(), options.verbose));
+  else if (!outputs.includes('-')) printPage(explanationText(explanation, textStyle(), options.verbose));
   if (options.markdown !== undefined) await writeOutput(options.markdown, explanationMarkdown(explanation));
   if (options.html !== undefined) await writeOutput(options.html, explanationHtml(explanation));
-  if (options.record === true || options.drill !== undefined) await writeLast(explanation, options, drilled);
-}
-
-function outputsOf({ json, html, markdown, drill }: Options): Map<string, string> {
-  const all = Object.entries({
-    '--json': json ? '-' : undefined,
-    '--html': html,
-    '--markdown': markdown,
-    '--drill': drill,
-  });
-  return new Map(all.flatMap(([option, file]) => (file === undefined ? [] : [[option, file]])));
+  if (options.record === true || options.drill !== undefined)
+    await writeLast(explanation, options, outputs.includes('-'), drilled);
 }
 
 function inputsOf(paths: readonly string[], usesStdin: boolean, conf: string | undefined): Set<string> {
@@ -104,7 +94,12 @@ async function drillOf({ incidents }: Explanation): Promise<Drilled | LabError |
   return reproduce(incident).catch((error: unknown) => (error instanceof LabError ? error : Promise.reject(error)));
 }
 
-async function writeLast(explanation: Explanation, options: Options, drilled?: Drilled | LabError): Promise<void> {
+async function writeLast(
+  explanation: Explanation,
+  options: Options,
+  isStdoutTaken: boolean,
+  drilled?: Drilled | LabError,
+): Promise<void> {
   const { record, drill } = options;
   const incident = explanation.incidents.at(-1);
   if (incident === undefined)
@@ -123,6 +118,6 @@ async function writeLast(explanation: Explanation, options: Options, drilled?: D
   if (drill === undefined || drilled === undefined) return;
   await writeOutput(drill, drilled.text, `; run it with: halab drill run ${shellWord(drill)} --sim`);
   const text = reproductionText(drilled.reproduction, incident);
-  if ([...outputsOf(options).values()].includes('-')) notice(text);
+  if (isStdoutTaken) notice(text);
   else writeOut(`\n${text}\n`);
 }

@@ -6,6 +6,7 @@ import { predict, quantity } from '../../api/predict.js';
 import { wholeNumber } from '../../api/arguments.js';
 import { LabError } from '../../base/errors.js';
 import type { Profile } from '../../config/profile.js';
+import { checkDestinations } from '../../explain/output/destinations.js';
 import type { FailureName } from '../../predict/failure-name.js';
 import { failsStrictCheck } from '../../predict/findings.js';
 import { plotOf } from '../../predict/plot.js';
@@ -16,7 +17,7 @@ import { resultText, reviewText, subjectText } from '../predict-text.js';
 import { progressLine } from '../progress-line.js';
 import type { Report } from '../../predict/prediction.js';
 import { shapeOf } from '../shape-options.js';
-import { reserveOutput, textStyle, writeOutput } from '../text-output.js';
+import { clearJunit, textStyle, writeOutput } from '../text-output.js';
 import { Exit, notice, print, printJson } from '../../tools/shared/terminal.js';
 
 export interface PredictCommandOptions {
@@ -48,8 +49,6 @@ const WIDEST = 100;
 
 const isSimulated = ({ runs, hosts }: Report): boolean => runs > 0 && hosts > 0;
 
-const OUTPUTS = ['html', 'markdown', 'junit', 'svg'] as const;
-
 /** Whether one of the files is the standard output. Throws LabError `USAGE`. */
 function checkOutputs(options: PredictCommandOptions): boolean {
   const refuse = (problem: string, remedy: string): never => {
@@ -60,9 +59,7 @@ function checkOutputs(options: PredictCommandOptions): boolean {
     refuse('--junit requires --max-outage', 'Add a budget, such as --max-outage 30s.');
   if ((options.html ?? options.markdown) !== undefined && options.vary !== undefined)
     refuse('--html and --markdown cannot be combined with --vary', 'Use --svg for a chart of the values.');
-  const printed = [...OUTPUTS.filter((name) => options[name] === '-'), ...(options.json === true ? ['json'] : [])];
-  if (printed.length > 1) refuse(`--${printed.join(' and --')} both use the standard output`, 'Write one to a file.');
-  return printed.length > 0;
+  return checkDestinations(options).includes('-');
 }
 
 async function writeOutputs(report: Report, options: PredictCommandOptions, startedAtMs: number): Promise<void> {
@@ -79,7 +76,7 @@ async function writeOutputs(report: Report, options: PredictCommandOptions, star
 
 export async function predictCommand(source: string, options: PredictCommandOptions): Promise<number> {
   const hasText = !checkOutputs(options);
-  for (const name of OUTPUTS) await reserveOutput(`--${name}`, options[name]);
+  await clearJunit(options.junit);
   const style = textStyle();
   const columns = Math.min(style.width, WIDEST);
   const isBrief = options.verbose !== true;

@@ -7,7 +7,8 @@ import type { ScriptOptions } from '../../tools/shared/script-consent.js';
 import { Exit, notice, print, printJson } from '../../tools/shared/terminal.js';
 import { interruptible } from '../interrupt.js';
 import { shapeOf, type ShapeOptions } from '../shape-options.js';
-import { reserveOutput } from '../text-output.js';
+import { checkDestinations } from '../../explain/output/destinations.js';
+import { clearJunit } from '../text-output.js';
 import { secondsOf } from './up.js';
 
 export interface RunDrillsOptions extends ScriptOptions, ShapeOptions {
@@ -27,7 +28,8 @@ export interface RunDrillsOptions extends ScriptOptions, ShapeOptions {
 export async function runDrills(command: readonly string[], options: RunDrillsOptions): Promise<number> {
   const { drill: drills, topology, profile, scripts, dir, timeout, json, junit } = options;
   const timeoutMs = timeout === undefined ? undefined : secondsOf(timeout);
-  await reserveOutput('--junit', junit);
+  checkDestinations({ junit });
+  await clearJunit(junit);
   const result = await interruptible((signal) =>
     testClient(command, {
       drills,

@@ -13,6 +13,7 @@ import { plainReport } from '../../report/text.js';
 import { commandEnv } from '../../tools/shared/embedding.js';
 import type { PlaceOptions } from '../../tools/shared/place-options.js';
 import { notice, print, printJson } from '../../tools/shared/terminal.js';
+import { checkDestinations } from '../../explain/output/destinations.js';
 import { printPage, textStyle, writeOutput } from '../text-output.js';
 import { readSeries } from '../../report/recorded-series.js';
 import type { Series } from '../../report/rounds.js';
@@ -32,6 +33,7 @@ interface ShowOptions extends PlaceOptions {
 }
 
 export async function show(names: readonly string[], options: ShowOptions): Promise<void> {
+  checkDestinations({ ...options, json: false });
   const runs = labRuns(options);
   const { place, dir } = runs;
   const idOf = (name: string): string => chooseRun(runs, name, notice);

@@ -1,18 +1,41 @@
-/** Checks output files before any log is read, so that a mistake costs neither a log nor a long wait. */
-import { accessSync, constants, existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+/** Checks output files before a command does its work, so that a mistake costs neither a file nor a long wait. */
+import { accessSync, constants, existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { failureText, identityOf } from '../input/files.js';
 
-const OUTPUT_NAME = /\.(?:html?|md|markdown|ya?ml)$/i;
+interface Kind {
+  readonly name: string;
+  includes(file: string): boolean;
+}
+
+const byName = (name: string, pattern: RegExp): Kind => ({ name, includes: (file) => pattern.test(file) });
+
+/** The existing files that each option may replace. */
+const KINDS = {
+  html: byName('an .html file', /\.html?$/i),
+  markdown: byName('an .md file', /\.(?:md|markdown)$/i),
+  drill: byName('a .yaml file', /\.ya?ml$/i),
+  svg: byName('an .svg file', /\.svg$/i),
+  // Hadoop's configuration files end in .xml too.
+  junit: { name: 'a JUnit report', includes: (file) => readFileSync(file).includes('<testsuite') },
+} satisfies Record<string, Kind>;
+
+/** A command's options that name an output. `-` is the standard output. */
+export type Destinations = { readonly [Name in keyof typeof KINDS]?: string | undefined } & {
+  readonly json?: boolean | undefined;
+};
 
 /**
- * `outputs` maps an option to its file, and `inputs` has the identities of the files that are read. Throws LabError
- * `USAGE` for an output that is an input, is used twice, or cannot be written.
+ * Returns the files, with `-` for the standard output. `inputs` has the identities of the files that are read. Throws
+ * LabError `USAGE` for an output that is an input or another kind of file, is used twice, or cannot be written.
  */
-export function checkDestinations(outputs: ReadonlyMap<string, string>, inputs: ReadonlySet<string>): void {
-  const optionByTarget = new Map<string, string>();
-  for (const [option, file] of outputs) {
+export function checkDestinations(options: Destinations, inputs: ReadonlySet<string> = new Set()): readonly string[] {
+  const optionByTarget = new Map<string, string>(options.json === true ? [['-', '--json']] : []);
+  const files = [...optionByTarget.keys()];
+  for (const [name, kind] of Object.entries(KINDS)) {
+    const [option, file] = [`--${name}`, options[name as keyof typeof KINDS]];
+    if (file === undefined) continue;
     const refusal = (reason: string): LabError =>
       new LabError('USAGE', `${option} ${file}: ${reason}`, { remedy: `Specify another file after ${option}.` });
     let target: string;
@@ -23,13 +46,15 @@ export function checkDestinations(outputs: ReadonlyMap<string, string>, inputs: 
     }
     if (optionByTarget.has(target)) throw refusal(`${optionByTarget.get(target)} writes there too`);
     optionByTarget.set(target, option);
+    files.push(file);
     const existing = file === '-' ? undefined : statSync(file, { throwIfNoEntry: false });
     if (existing?.isFile() !== true) continue;
     if (inputs.has(target)) throw refusal('this would overwrite an input');
     // In `--html *.log` the first log becomes the output, and a log can also arrive through a pipe.
-    if (existing.size > 0 && !OUTPUT_NAME.test(realpathSync(file)))
-      throw refusal('the file exists, and only .html, .md and .yaml files are overwritten');
+    if (existing.size > 0 && !kind.includes(realpathSync(file)))
+      throw refusal(`the file exists, and ${option} overwrites only ${kind.name}`);
   }
+  return files;
 }
 
 /** The identities of the YAML files that `--conf` may read: a topology, or Kubernetes ConfigMaps. */

@@ -68,10 +68,7 @@ test('an output replaces only an earlier report', () => {
   linkSync(at('chat.md'), at('hard.md'));
   symlinkSync(at('chat.md'), at('soft.md'));
   const inputs = new Set([identityOf(statSync(at('chat.md')))]);
-  const check =
-    (...names) =>
-    () =>
-      checkDestinations(new Map(names.map((name, i) => [`-${i}`, at(name)])), inputs);
+  const check = (markdown, html) => () => checkDestinations({ markdown: at(markdown), html: html && at(html) }, inputs);
   for (const name of ['chat.md', 'hard.md', 'soft.md']) expect(check(name)).toThrow('would overwrite an input');
   expect(check('other.log')).toThrow('the file exists');
   expect(check('new.md', 'new.md')).toThrow('writes there too');
