@@ -68,7 +68,9 @@ export function readinessFrom(services: readonly Assessment[], state: ClusterSta
   const judged = services.flatMap(({ judgements }) => judgements);
   const [doubts = [], unchecked = []] = ['unknown', 'unchecked'].map((it) => judged.filter((j) => j.standing === it));
   const found = judged.filter(({ standing }) => standing === 'failed' || standing === 'degraded');
-  found.sort((a, b) => urgencyOf(b) - urgencyOf(a));
+  // In a federation, a nameservice that is down comes before one that could not fail over.
+  const isDown = ({ planner }: Judgement): number => Number(planner.cluster.actives.length === 0);
+  found.sort((a, b) => urgencyOf(b) - urgencyOf(a) || isDown(b) - isDown(a));
   const answer = answerOf(all('ready', [], ...services.map(({ need }) => need)));
   const isInDoubt = answer === 'maybe' && !found[0]?.concern.isSetup;
   const head = doubts.find(({ step }) => isInDoubt && step.kind !== 'none') ?? found[0];

@@ -33,3 +33,11 @@ test('the processes of shared roles are down for every nameservice', () => {
     next: { command: 'start jn1 jn2' },
   });
 });
+
+test.each([
+  ['ns2', 'nn2 nn3 nn4'],
+  ['ns', 'nn1 nn2 nn4'],
+])('the headline is about %s, which has no active, although the other is not ready either', (nameservice, ids) => {
+  const { findings, next } = readinessAfter(FEDERATED, dead(ids));
+  expect(findings[0]).toMatchObject({ nameservice, id: 'no-active', command: next.command });
+});
