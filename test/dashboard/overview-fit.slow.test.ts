@@ -163,9 +163,13 @@ test('the default cluster keeps its cards, and has the breadcrumb during a fence
     { fencing: (text) => expect(text).toMatch(/┌ m1 [\s\S]*◆ fencing nn1[\s\S]*lock nn2, breadcrumb nn1/) },
   ));
 
-test.for(seedsOf(1, isExtended ? 12 : 3))('a drawn cluster fits drawn terminals: seed %i', (seed) => {
-  const drawn = production(FIRST_PRODUCTION_SEED + seed);
-  // EMR's files have five addresses for each group of hosts.
-  const dataNodes = diceOf(seed, 8).pick(drawn.vendor === 'emr' ? [1, 5] : [1, 3, 6, 22]);
-  return rehearse(seed, { shape: { ...drawn, dataNodes } });
-});
+// In seed 6, a ZKFC fences while there is no room for the states.
+test.for(isExtended ? seedsOf(1, 12) : [...seedsOf(1, 3), 6])(
+  'a drawn cluster fits drawn terminals: seed %i',
+  (seed) => {
+    const drawn = production(FIRST_PRODUCTION_SEED + seed);
+    // EMR's files have five addresses for each group of hosts.
+    const dataNodes = diceOf(seed, 8).pick(drawn.vendor === 'emr' ? [1, 5] : [1, 3, 6, 22]);
+    return rehearse(seed, { shape: { ...drawn, dataNodes } });
+  },
+);

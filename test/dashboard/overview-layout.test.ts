@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import { mappedRoles } from '../../src/base/cluster-map.js';
 import { entryOfEvent, foldEntries, newHistory } from '../../src/dashboard/history/history.js';
 import { emptyStatus } from '../../src/dashboard/history/status.js';
+import { plainText } from '../../src/dashboard/text.js';
 import { hostNamers } from '../../src/dashboard/views/host-names.js';
+import { roleDetails } from '../../src/dashboard/views/roles.js';
 import { roleWordsOf } from '../oracle/role-words.js';
 import { Keyboard } from './keyboard.js';
 import { judgeSelection, judgeSpace } from './overview-judge.js';
@@ -112,6 +114,23 @@ test('members whose states do not fit keep their names', () => {
     /Journal +0\/5 up, no quorum +jn1 jn5 ✕ dead +jn2 ░ paused +jn3 ✕ aborted +jn4 starting/,
   );
   expect(textOf(scene)).toMatch(/Journal +0\/5 up, no quorum +jn1 jn5 jn2 jn3 jn4 not healthy/);
+});
+
+test("a NameNode's details fit the six rows that nine hosts leave at 140x40", () => {
+  const hosts = sceneOf(mapOf(1, 2)).history.status.hosts.map((host) => ({
+    ...host,
+    roles: host.roles.map((role) => ({
+      ...role,
+      address: '127.100.200.11',
+      httpPort: 9870,
+      pid: 12345,
+      health: 'healthy',
+    })),
+  }));
+  const scene = sceneOf(mapOf(1, 2), [], { hosts });
+  const words = (lines) => lines.map(plainText).join(' ').split(/ +/);
+  expect(roleDetails(scene, 'nn1', 44).length).toBeGreaterThan(7);
+  expect(words(roleDetails(scene, 'nn1', 44, 6).slice(0, 6))).toEqual(words(roleDetails(scene, 'nn1', 44)));
 });
 
 test('the lock and the breadcrumb are unknown without evidence', () => {

@@ -32,10 +32,11 @@ function landmarksOf(rows) {
 
 /** Whether a title has moved because the summary, a main lane or a full panel borrows rows in one of the frames. */
 function borrows(rows, before, nameNodes) {
-  const [[, panel, timeline, , axis], [, formerPanel, formerTimeline]] = [landmarksOf(rows), before];
+  const [[, panel, timeline, , axis], [, formerPanel, formerTimeline]] = [rows, before].map(landmarksOf);
   const lanes = [timeline, formerTimeline].map((title) => axis - title - 1);
   if (timeline !== formerTimeline) return Math.max(...lanes) <= nameNodes + 1;
-  return rows[3].startsWith('─') || (panel < formerPanel && !rows.slice(3, timeline).includes(''));
+  const withTallerPanel = panel < formerPanel ? rows : before;
+  return rows[3].startsWith('─') || (panel !== formerPanel && !withTallerPanel.slice(3, timeline).includes(''));
 }
 
 function judge(screen, expected, nameNodes) {
@@ -45,9 +46,9 @@ function judge(screen, expected, nameNodes) {
     const text = rows.join('\n');
     const landmarks = landmarksOf(rows);
     const [roles, panel, timeline, list, axis] = landmarks;
-    expected[height] ??= landmarks;
+    expected[height] ??= rows;
     const fixed = borrows(rows, expected[height], nameNodes) ? 3 : 0;
-    expect(landmarks.slice(fixed), text).toEqual(expected[height].slice(fixed));
+    expect(landmarks.slice(fixed), text).toEqual(landmarksOf(expected[height]).slice(fixed));
     expect(roles === 3 && roles < panel && panel < timeline && timeline < axis && axis <= list, text).toBe(true);
     expect(height - 3 - list, text).toBeGreaterThanOrEqual(events);
     expect(text).not.toMatch(/^ *\d+ \w+ ago$/m);

@@ -55,7 +55,6 @@ export function eventsPane(state: DashboardState, rows: number): EventsPane {
   const none = [span(state.filter === '' ? 'No events yet.' : 'No event matches.', 'dim')];
   const lines = items.length === 0 ? [none] : lastLines(upTo(end >= rows ? end : Math.max(end, onFirstPage())), rows);
   if (paneWidth === 0) return { lines, olderEvents };
-  const details = roleDetails(state.scene, state.role, paneWidth);
-  const shown = details.length > rows ? details.filter((line) => line.length > 0) : details;
-  return { lines: sideBySide(lines, shown, width - paneWidth, rows), olderEvents };
+  const details = roleDetails(state.scene, state.role, paneWidth, rows);
+  return { lines: sideBySide(lines, details, width - paneWidth, rows), olderEvents };
 }

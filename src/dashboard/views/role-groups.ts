@@ -8,7 +8,7 @@ import { partnerOf, rolesOfKind } from '../protocol/roles.js';
 import { assessmentOf } from '../readiness.js';
 import type { Scene } from '../scene.js';
 import { cell, fit as fitTo, lineWidth, span, type Line, type Span } from '../text.js';
-import { faultsOn, stateSpans } from './roles.js';
+import { faultsOn, fenceOf, stateSpans } from './roles.js';
 
 export interface Member {
   readonly role: RoleStatus;
@@ -19,6 +19,8 @@ export interface Member {
   readonly isFaulty: boolean;
   /** It is faulty, or not in a state in which it does its job. */
   readonly isTroubled: boolean;
+  /** Its state may be shortened to `not healthy`. A ZKFC that fences needs attention, but is healthy. */
+  readonly isFailing: boolean;
 }
 
 export interface Group {
@@ -53,7 +55,8 @@ function memberOf(scene: Scene, role: RoleStatus, prefix = ''): Member {
   const isFaulty = faultsOn(scene, [role.id, role.host]).length > 0;
   const isTroubled = isFaulty || !['plain', 'good', 'mark'].includes(state.style);
   const name = role.id.startsWith(prefix) ? role.id.slice(prefix.length) : role.id;
-  return { role, name, state, isFaulty, isTroubled };
+  const isFailing = (state.style === 'bad' || state.style === 'wait') && fenceOf(scene, role) === undefined;
+  return { role, name, state, isFaulty, isTroubled, isFailing };
 }
 
 function serviceGroups(scene: Scene): readonly Group[] {

@@ -100,8 +100,7 @@ export function roleList(
   const all = listed(members);
   const exact = longest(all);
   if (hiddenTroubles(exact) === 0) return exact;
-  const isFailing = ({ state }: Member): boolean => state.style === 'bad' || state.style === 'wait';
-  const vague = longest(all.map((member) => (isFailing(member) ? { ...member, state: NOT_HEALTHY } : member)));
+  const vague = longest(all.map((member) => (member.isFailing ? { ...member, state: NOT_HEALTHY } : member)));
   return hiddenTroubles(vague) < hiddenTroubles(exact) ? vague : exact;
 }
 

@@ -15,7 +15,7 @@ import { partnerOf, stateOf } from '../protocol/roles.js';
 import { isReleaseInFlux, releaseOf } from '../releases.js';
 import { roleRows } from '../rows.js';
 import type { Scene } from '../scene.js';
-import { cell, fit as fitTo, lineWidth, span, type Line, type Span } from '../text.js';
+import { cell, fit as fitTo, lineWidth, span, wrap, type Line, type Span } from '../text.js';
 import { faultLines } from './fault-names.js';
 import type { Claim } from './shares.js';
 
@@ -43,12 +43,15 @@ export interface RolesBlock {
 export const faultsOn = ({ history }: Scene, names: readonly string[]): readonly FaultInForce[] =>
   history.status.faults.filter((fault) => concerned(fault).some((party) => party === '*' || names.includes(party)));
 
+/** The NameNode that a running ZKFC is fencing. */
+export const fenceOf = ({ history }: Scene, role: RoleStatus): string | undefined =>
+  role.state === 'running' ? history.protocol.zkfc.controllers.get(role.id)?.fence?.target : undefined;
+
 /** A role's state. The full form adds how long it has been dead or paused, or the target of its fence. */
 export function stateSpans(scene: Scene, role: RoleStatus): { readonly brief: Span; readonly full: Span } {
   const { history, nowMs } = scene;
-  const { fence } = history.protocol.zkfc.controllers.get(role.id) ?? {};
-  if (fence !== undefined && role.state === 'running')
-    return { brief: span('◆ fencing', 'wait'), full: span(`◆ fencing ${fence.target}`, 'wait') };
+  const target = fenceOf(scene, role);
+  if (target !== undefined) return { brief: span('◆ fencing', 'wait'), full: span(`◆ fencing ${target}`, 'wait') };
   const brief = stateSpan(scene, role);
   const interrupted = history.notes.get(role.id)?.interrupted;
   const hasAge = interrupted !== undefined && (role.state === 'dead' || role.state === 'paused');
@@ -145,8 +148,20 @@ export function roleLine(
   return fitTo([...left, ...right], width).map((part) => ({ ...part, hit: { select: role.id } }));
 }
 
-/** Everything that `halab status` prints about the role, and the faults that affect it. */
-export function roleDetails(scene: Scene, id: string | undefined, width: number): readonly Line[] {
+/** Fields as running text, with several on a line. */
+function flowed(fields: readonly Field[], width: number): readonly Line[] {
+  const lines: Line[] = [];
+  for (const [label, value] of fields) {
+    const field = [span(`${label} `, 'dim'), span(String(value))];
+    const joined = [...(lines.at(-1) ?? []), span('  '), ...field];
+    if (lines.length > 0 && lineWidth(joined) <= width) lines[lines.length - 1] = joined;
+    else lines.push(...wrap(field, width));
+  }
+  return lines;
+}
+
+/** Everything that `halab status` prints about the role, and its faults. It is denser if it needs more than `rows`. */
+export function roleDetails(scene: Scene, id: string | undefined, width: number, rows = Infinity): readonly Line[] {
   const { status, notes } = scene.history;
   const [role, row] = [roleIn(status, id), roleRows(status).find((each) => each.id === id)];
   if (role === undefined || row === undefined) return [];
@@ -164,9 +179,15 @@ export function roleDetails(scene: Scene, id: string | undefined, width: number)
     ['Web', scene.sim ? undefined : role.httpPort && `http://${role.address}:${role.httpPort}/`],
     ['PID', row.pid],
   ];
-  return detailPage(
-    width,
+  const [title, known] = [
     `${role.id}: ${DAEMON_NAMES[role.kind]} on ${role.host}`,
     fields.filter(([, value]) => value),
+  ];
+  const page = detailPage(width, title, known);
+  return (
+    [page, page.filter((line) => line.length > 0)].find(({ length }) => length <= rows) ?? [
+      ...wrap([span(title, 'strong')], width),
+      ...flowed(known, width),
+    ]
   );
 }
