@@ -3,20 +3,12 @@
 // is appended to FILE, whose seeds are not repeated, and the totals of that file are printed.
 //   node lab/setup.mjs && node test/bench/outage-oracle.mjs SEEDS FILE [OTHER]
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import { registerHooks } from 'node:module';
 import { join, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
+import '../setup/compiled-imports.mjs';
 import { V8_FLAGS } from '../setup/v8-flags.ts';
 
 for (const flag of V8_FLAGS) setFlagsFromString(flag);
-// As under vitest, a test's imports mean the compiled sources and the other tests' TypeScript.
-registerHooks({
-  resolve(specifier, context, next) {
-    if (!context.parentURL?.includes('/test/') || !/^\..*\.js$/.test(specifier)) return next(specifier, context);
-    const isCompiled = /\/(src|dist)\//.test(specifier);
-    return next(isCompiled ? specifier.replace('/src/', '/dist/') : specifier.replace(/js$/, 'ts'), context);
-  },
-});
 const { judgeOutages } = await import('../oracle/outages/judge.js');
 const { LAB, listedOf, trialOf } = await import('../oracle/outages/run.js');
 

@@ -7,7 +7,7 @@ import { Tmux } from '../tmux.js';
 import { BlankLab, withKey } from './blank-lab.js';
 import { draw } from './mistakes/draw.mjs';
 import { correct } from './mistakes/on-halab.js';
-import { HOSTS } from './mistakes/procedure.mjs';
+import { HOSTS } from '../../src/learn/live/lesson.js';
 
 function newLab() {
   const lab = new BlankLab();

@@ -9,7 +9,7 @@ import { BlankLab } from './blank-lab.js';
 import { falseCauses, namesMistake } from './mistakes/compare.js';
 import { draw } from './mistakes/draw.mjs';
 import { correct } from './mistakes/on-halab.js';
-import { HOSTS } from './mistakes/procedure.mjs';
+import { HOSTS } from '../../src/learn/live/lesson.js';
 
 const lab = new BlankLab();
 const myIds = [];

@@ -1,5 +1,5 @@
 /** Compares what happened on halab with Apache's result, and what `check` says with the mistake that was made. */
-import { HOSTS } from './procedure.mjs';
+import { HOSTS } from '../../../src/learn/live/lesson.js';
 
 const PHRASE_WORDS = 6;
 

@@ -3,8 +3,8 @@
  * `{ name, host, write, text }` or `{ name, host, run, input? }`. The student carries on after a failure.
  */
 import { createHash } from 'node:crypto';
-import { ON_ALL_HOSTS, ON_ONE_HOST } from './file-mistakes.mjs';
-import { drawValues, procedureOf } from './procedure.mjs';
+import { ON_ALL_HOSTS, ON_ONE_HOST } from '../../../src/learn/mistakes/file-mistakes.js';
+import { drawValues, procedureOf } from '../../../src/learn/mistakes/procedure.js';
 import { randomOf } from './random.mjs';
 import { OMITTED, REORDERED, REPEATED } from './step-mistakes.mjs';
 
@@ -36,7 +36,7 @@ function ruleOf(kind, turn) {
  *
  * `truth` is `{ kind, description, hosts, file?, key?, written?, step?, before? }`. `key` is spelt correctly, and
  * `written` is the key and value in its place, if any. `step` is a step's name, and `before` names the step that it
- * should have followed. `correct` is `{ values, properties, files, myids, steps }`, without the mistake.
+ * should have followed. `correct` is `{ values, properties, files, steps }`, without the mistake.
  */
 export function draw(seed) {
   const random = randomOf(seed);

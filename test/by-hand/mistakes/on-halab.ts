@@ -5,7 +5,7 @@ import { shellWord } from '../../../src/base/shell-word.js';
 import { userName } from '../../../src/cluster/plan/surroundings.js';
 import { rolesOf } from '../../../src/observe/cluster-state.js';
 import { withKey } from '../blank-lab.js';
-import { HOSTS } from './procedure.mjs';
+import { HOSTS } from '../../../src/learn/live/lesson.js';
 
 /** The recorder also ends a command that only retries. */
 const RETRYING_SECONDS = 6;

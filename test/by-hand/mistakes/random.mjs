@@ -1,4 +1,6 @@
-/** Seeded choices (mulberry32). The recorder runs without a build, so it cannot use the product's generator. */
+/** The generator (mulberry32) with which the cases in apache/ were drawn. */
+import { choicesOf } from '../../../src/learn/mistakes/choices.js';
+
 export function randomOf(seed) {
   let state = Math.imul(seed, 0x9e3779b1);
   const below = (bound) => {
@@ -7,9 +9,5 @@ export function randomOf(seed) {
     bits ^= bits + Math.imul(bits ^ (bits >>> 7), bits | 61);
     return Math.floor((((bits ^ (bits >>> 14)) >>> 0) / 2 ** 32) * bound);
   };
-  const shuffle = (items) => {
-    const rest = [...items];
-    return items.map(() => rest.splice(below(rest.length), 1)[0]);
-  };
-  return { below, shuffle, pick: (items) => items[below(items.length)] };
+  return choicesOf({ below });
 }

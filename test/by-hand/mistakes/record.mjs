@@ -2,7 +2,7 @@
  * Performs cases on Apache's daemons, and stores the results in apache/. It needs root, a JDK, Maven and the programs
  * of the runbooks' bed.
  *
- *   node test/by-hand/mistakes/record.mjs DIR [--jobs 4] [--again] SEED|FROM-TO...
+ *   node lab/setup.mjs && node test/by-hand/mistakes/record.mjs DIR [--jobs 4] [--again] SEED|FROM-TO...
  *
  * DIR keeps the jars and a transcript of each case with all logs. A case that has a transcript is only summarized,
  * unless --again is given.
@@ -10,12 +10,14 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { withHosts } from './bed/hosts.mjs';
-import { Installation } from './bed/installation.mjs';
-import { perform } from './bed/perform.mjs';
-import { summarize } from './bed/summarize.mjs';
-import { digestOf, draw } from './draw.mjs';
-import { resultFile } from './recorded.mjs';
+import '../../setup/compiled-imports.mjs';
+
+const { withHosts } = await import('./bed/hosts.mjs');
+const { Installation } = await import('./bed/installation.mjs');
+const { perform } = await import('./bed/perform.mjs');
+const { summarize } = await import('./bed/summarize.mjs');
+const { digestOf, draw } = await import('./draw.mjs');
+const { resultFile } = await import('./recorded.mjs');
 
 const { values: options, positionals } = parseArgs({
   options: { jobs: { type: 'string', default: '4' }, again: { type: 'boolean' } },

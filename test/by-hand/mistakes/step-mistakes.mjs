@@ -1,30 +1,21 @@
 /**
- * Rules that omit, repeat or reorder steps. A rule takes the correct procedure and a source of random choices, and
- * returns `{ steps, truth }`. `mild` rules are expected to leave a working cluster.
+ * Rules that omit, repeat or reorder steps, in the form of src/learn/mistakes/rule.ts. `mild` rules are expected to
+ * leave a working cluster.
  */
-import { HOSTS, myidOf } from './procedure.mjs';
+import { HOSTS } from '../../../src/learn/live/lesson.js';
+import { pasteTwice } from '../../../src/learn/mistakes/file-mistakes.js';
+import { myidOf } from '../../../src/learn/mistakes/procedure.js';
+import { omit } from '../../../src/learn/mistakes/rule.js';
 
 const named = (steps, name) => steps.filter((step) => step.name === name);
 const without = (steps, removed) => steps.filter((step) => !removed.includes(step));
 const hostsOf = (steps) => HOSTS.filter((host) => steps.some((step) => step.host === host));
-const fileOf = ({ name, write }) => (write || name === 'myid' ? { file: name } : {});
 
 function insert(steps, index, added) {
   return [...steps.slice(0, index), ...added, ...steps.slice(index)];
 }
 const indexOf = (steps, name) => steps.findIndex((step) => step.name === name);
 const after = (steps, name, added) => insert(steps, steps.findLastIndex((step) => step.name === name) + 1, added);
-
-/** A file is omitted on every host, because a file that one host lacks is a mistake of another kind. */
-const omit =
-  (name) =>
-  ({ steps }, { pick, shuffle }) => {
-    const all = named(steps, name);
-    const omitted = all[0].write ? all : shuffle(all).slice(0, pick([1, 2, 3]));
-    const hosts = hostsOf(omitted);
-    const description = `The step ${name} is omitted on ${hosts.join(', ')}.`;
-    return { steps: without(steps, omitted), truth: { description, hosts, step: name, ...fileOf(all[0]) } };
-  };
 
 export const OMITTED = {
   serious: [
@@ -77,16 +68,6 @@ function formatInsteadOfBootstrap({ steps, values }, { pick }) {
     truth: { description, hosts: [values.second], step: 'format' },
   };
 }
-
-const pasteTwice =
-  (file) =>
-  ({ steps }) => {
-    const twice = (text) => text + text.replace(/^<\?xml.*\n/, '');
-    return {
-      steps: steps.map((step) => (step.write === file ? { ...step, text: twice(step.text) } : step)),
-      truth: { description: `The contents of ${file} are pasted twice.`, hosts: HOSTS, file, step: file },
-    };
-  };
 
 function repeatMyidElsewhere({ steps }, { shuffle }) {
   const [source, { host }] = shuffle(named(steps, 'myid'));

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { HOSTS } from '../procedure.mjs';
+import { HOSTS } from '../../../../src/learn/live/lesson.js';
 
 const pathOf = (relative) => fileURLToPath(new URL(relative, import.meta.url));
 const bedFile = (name) => pathOf(`../../../apache/bed/${name}`);

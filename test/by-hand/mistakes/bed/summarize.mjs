@@ -1,6 +1,6 @@
 /** Reduces a transcript to the result that is committed. recorded.mjs describes its fields. */
 import { digestOf } from '../draw.mjs';
-import { HOSTS } from '../procedure.mjs';
+import { HOSTS } from '../../../../src/learn/live/lesson.js';
 import { fatalError, lastWarning, timeOfFirstEntry, warnings } from './errors.mjs';
 
 const MAX_WARNINGS = 3;

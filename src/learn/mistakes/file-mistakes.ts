@@ -1,18 +1,41 @@
-/**
- * Rules that corrupt a file on all hosts or on one. They have the form of those in step-mistakes.mjs. `clients` rules
- * change what mainly clients read.
- */
-import { BROKEN_XML, hostTypo, keyTypo, replacing, tutorialName, typo, wrongPort } from './corruptions.mjs';
-import { HOSTS, myidOf, render } from './procedure.mjs';
+/** Rules that corrupt a file on all hosts or on one. `clients` rules change what mainly clients read. */
+import { HOSTS } from '../live/lesson.js';
+import type { Choices } from './choices.js';
+import {
+  BROKEN_XML,
+  type Corruption,
+  hostTypo,
+  keyTypo,
+  replacing,
+  tutorialName,
+  typo,
+  wrongPort,
+} from './corruptions.js';
+import { CORE, type FileName, HDFS, myidOf, type Procedure, type ProcedureStep, render, ZOO } from './procedure.js';
+import type { Mistaken, Rule } from './rule.js';
 
-const [ZOO, CORE, HDFS] = ['zoo.cfg', 'core-site.xml', 'hdfs-site.xml'];
+/** Matches the keys that begin with `prefix`, and lists the corruptions of their `values`. */
+interface Target {
+  readonly file: FileName;
+  readonly prefix: RegExp;
+  readonly values: readonly Corruption[];
+  /** The hosts where the key has most effect. */
+  readonly on?: readonly ('first' | 'second' | 'third')[];
+  /** The key's default works. */
+  readonly optional?: boolean;
+}
 
-/**
- * Each entry matches the keys that begin with `prefix`, and lists the corruptions of their `values`. The default of an
- * `optional` key works. `on` names the hosts where the key has most effect.
- */
-const NAME_NODES = ['first', 'second'];
-const KEYS = {
+type Pool = 'serious' | 'clients' | 'mild';
+type Entry = readonly [key: string, value: string];
+/** `chooseHosts` returns the hosts that get the mistake. */
+type FileRule = (
+  correct: Procedure,
+  random: Choices,
+  chooseHosts: (candidates?: readonly string[]) => readonly string[],
+) => Mistaken;
+
+const NAME_NODES = ['first', 'second'] as const;
+const KEYS: Readonly<Record<Pool, readonly Target[]>> = {
   serious: [
     { file: ZOO, prefix: /^(init|sync)Limit/, values: [replacing(/$/, 's', ' # ticks')] },
     { file: ZOO, prefix: /^dataDir/, values: [typo, replacing(/.+/, '/tmp/zookeeper')] },
@@ -85,30 +108,41 @@ const KEYS = {
 };
 
 /** Returns the entry that replaces this one, or nothing if the key is left out. */
-function corruptEntry([key, value], { values, optional }, nameservice, random) {
+function corruptEntry(
+  [key, value]: Entry,
+  { values, optional }: Target,
+  nameservice: string,
+  random: Choices,
+): Entry | undefined {
   const suffix = `.${nameservice}`;
   const hasSuffix = key.includes(suffix);
   const ofKey = [
-    () => undefined,
-    () => [keyTypo(key, random), value],
-    ...(hasSuffix ? [() => [key.replace(suffix, random.pick(['', '.mycluster'])), value]] : []),
+    (): undefined => undefined,
+    (): Entry => [keyTypo(key, random), value],
+    ...(hasSuffix ? [(): Entry => [key.replace(suffix, random.pick(['', '.mycluster'])), value]] : []),
   ];
-  const ofValue = values.map((corrupt) => () => [key, corrupt(value, random)]);
+  const ofValue = values.map((corrupt) => (): Entry => [key, corrupt(value, random)]);
   return random.pick(optional ? ofValue : [...ofKey, ...ofValue])();
 }
 
-const rewrite = (steps, file, hosts, text) =>
+const rewrite = (
+  steps: readonly ProcedureStep[],
+  file: string,
+  hosts: readonly string[],
+  text: string,
+): ProcedureStep[] =>
   steps.map((step) => (step.write === file && hosts.includes(step.host) ? { ...step, text } : step));
 
 const corruptKey =
-  (target) =>
+  (target: Target): FileRule =>
   ({ steps, properties, values }, random, chooseHosts) => {
     const { file, prefix, on } = target;
     const hosts = chooseHosts(on?.map((role) => values[role]));
     const entries = Object.entries(properties[file]);
     const entry = random.pick(entries.filter(([key]) => prefix.test(key)));
     const wrong = corruptEntry(entry, target, values.nameservice, random);
-    const text = render(file, Object.fromEntries(entries.map((it) => (it === entry ? wrong : it)).filter(Boolean)));
+    const changed = entries.map((it) => (it === entry ? wrong : it)).filter((it) => it !== undefined);
+    const text = render(file, Object.fromEntries(changed));
     const [key] = entry;
     const change = wrong ? `has ${JSON.stringify(wrong.join('='))} for` : 'lacks';
     const description = `${file} on ${hosts.join(', ')} ${change} ${key}.`;
@@ -117,7 +151,7 @@ const corruptKey =
   };
 
 const breakXml =
-  (file) =>
+  (file: FileName): FileRule =>
   ({ steps, files }, random, chooseHosts) => {
     const hosts = chooseHosts();
     const [defect, corrupt] = random.pick(Object.entries(BROKEN_XML));
@@ -127,24 +161,24 @@ const breakXml =
     };
   };
 
-function wrongMyid({ steps, values }, { pick }, chooseHosts) {
+const wrongMyid: FileRule = ({ steps, values }, { pick }, chooseHosts) => {
   const hosts = chooseHosts();
-  const idOf = pick([
+  const idOf = pick<(host: string) => string | number>([
     (host) => host,
     (host) => `server.${myidOf(host)}`,
     (host) => myidOf(host) + 10,
-    () => myidOf(HOSTS.find((host) => host !== hosts[0])),
+    () => (hosts[0] === HOSTS[0] ? 2 : 1),
   ]);
-  const isWrong = ({ name, host }) => name === 'myid' && hosts.includes(host);
+  const isWrong = ({ name, host }: ProcedureStep): boolean => name === 'myid' && hosts.includes(host);
   const description = `myid contains ${hosts.map((host) => `${idOf(host)} on ${host}`).join(', ')}.`;
   return {
     steps: steps.map((it) => (isWrong(it) ? { ...it, run: `echo ${idOf(it.host)} > ${values.dataDir}/myid` } : it)),
     truth: { description, hosts, file: 'myid', step: 'myid' },
   };
-}
+};
 
 const notCopied =
-  (file) =>
+  (file: FileName): FileRule =>
   ({ steps }, _random, chooseHosts) => {
     const hosts = chooseHosts();
     return {
@@ -153,8 +187,14 @@ const notCopied =
     };
   };
 
-function rulesOf(choose, more) {
-  const bind = (rule) => (correct, random) => rule(correct, random, (hosts = HOSTS) => choose(hosts, random));
+function rulesOf(
+  choose: (hosts: readonly string[], random: Choices) => readonly string[],
+  more: readonly FileRule[],
+): Readonly<Record<Pool, readonly Rule[]>> {
+  const bind =
+    (rule: FileRule): Rule =>
+    (correct, random) =>
+      rule(correct, random, (hosts = HOSTS) => choose(hosts, random));
   return {
     serious: [...KEYS.serious.map(corruptKey), ...[CORE, HDFS].map(breakXml), wrongMyid, ...more].map(bind),
     clients: KEYS.clients.map(corruptKey).map(bind),
@@ -164,3 +204,10 @@ function rulesOf(choose, more) {
 
 export const ON_ALL_HOSTS = rulesOf(() => HOSTS, []);
 export const ON_ONE_HOST = rulesOf((hosts, { pick }) => [pick(hosts)], [ZOO, CORE, HDFS].map(notCopied));
+
+export const pasteTwice =
+  (file: FileName): Rule =>
+  ({ steps, files }) => ({
+    steps: rewrite(steps, file, HOSTS, files[file] + files[file].replace(/^<\?xml.*\n/, '')),
+    truth: { description: `The contents of ${file} are pasted twice.`, hosts: HOSTS, file, step: file },
+  });

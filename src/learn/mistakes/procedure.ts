@@ -1,12 +1,58 @@
 /** A correct procedure for building an HA cluster by hand on three hosts. */
-export const HOSTS = ['m1', 'm2', 'm3'];
-export const PROXY_PROVIDER = 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider';
+import { HOSTS } from '../live/lesson.js';
+import type { Choices } from './choices.js';
+
+export const [ZOO, CORE, HDFS] = ['zoo.cfg', 'core-site.xml', 'hdfs-site.xml'] as const;
+export type FileName = typeof ZOO | typeof CORE | typeof HDFS;
+export type Properties = Readonly<Record<FileName, Readonly<Record<string, string>>>>;
+
+/** What tutorials differ in. */
+export interface Values {
+  /** The host that formats, the other NameNode's, and the one without a NameNode. */
+  readonly first: string;
+  readonly second: string;
+  readonly third: string;
+  readonly nameservice: string;
+  readonly nameNodeIds: readonly string[];
+  readonly rpcPort: number;
+  readonly httpPort: number;
+  readonly journalPort: number;
+  readonly clientPort: number;
+  readonly peerPorts: string;
+  /** The parent of all storage directories. */
+  readonly base: string;
+  readonly dataDir: string;
+  /** Precedes the directories of the NameNodes and the DataNodes. */
+  readonly scheme: string;
+  readonly replication: number;
+  readonly usesSshFence: boolean;
+  readonly isZooKeeperFirst: boolean;
+  readonly writers: readonly string[];
+}
+
+/** Writes a file or runs a line. Steps that have the same `name` do the same thing on different hosts. */
+export interface ProcedureStep {
+  readonly name: string;
+  readonly host: string;
+  readonly write?: string;
+  readonly text?: string;
+  readonly run?: string;
+  readonly input?: string;
+}
+
+export interface Procedure {
+  readonly values: Values;
+  readonly properties: Properties;
+  readonly files: Readonly<Record<FileName | 'workers', string>>;
+  readonly steps: readonly ProcedureStep[];
+}
+
+const PROXY_PROVIDER = 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider';
 
 const DEFAULT_JOURNAL_PORT = 8485;
 
-/** Draws what tutorials differ in. `first` is the host that formats, and `third` has no NameNode. */
-export function drawValues({ pick, shuffle }) {
-  const [first, second, third] = pick([HOSTS, shuffle(HOSTS)]);
+export function drawValues({ pick, shuffle }: Choices): Values {
+  const [first = '', second = '', third = ''] = pick<readonly string[]>([HOSTS, shuffle(HOSTS)]);
   const base = pick(['/data/ha', '/opt/bigdata', '/srv/cluster', '/var/lib/bigdata', '/root/storage']);
   return {
     first,
@@ -30,13 +76,13 @@ export function drawValues({ pick, shuffle }) {
 }
 
 /** The keys and values of each configuration file. */
-export function propertiesOf(values) {
+export function propertiesOf(values: Values): Properties {
   const { nameservice, nameNodeIds, base, scheme, journalPort } = values;
-  const addresses = (key, port) =>
+  const addresses = (key: string, port: number): Record<string, string> =>
     Object.fromEntries(
       [values.first, values.second].map((host, n) => [`${key}.${nameservice}.${nameNodeIds[n]}`, `${host}:${port}`]),
     );
-  const everyHost = (port, separator) => HOSTS.map((host) => `${host}:${port}`).join(separator);
+  const everyHost = (port: number, separator: string): string => HOSTS.map((host) => `${host}:${port}`).join(separator);
   return {
     'zoo.cfg': {
       tickTime: '2000',
@@ -71,7 +117,7 @@ export function propertiesOf(values) {
 }
 
 /** The text of zoo.cfg or of a site file. */
-export function render(file, properties) {
+export function render(file: FileName, properties: Properties[FileName]): string {
   const entries = Object.entries(properties);
   if (file === 'zoo.cfg') return entries.map(([key, value]) => `${key}=${value}\n`).join('');
   const elements = entries.map(
@@ -80,13 +126,14 @@ export function render(file, properties) {
   return `<?xml version="1.0" encoding="UTF-8"?>\n<configuration>\n${elements.join('')}</configuration>\n`;
 }
 
-export const myidOf = (host) => HOSTS.indexOf(host) + 1;
+export const myidOf = (host: string): number => HOSTS.findIndex((each) => each === host) + 1;
 
-/** Steps that have the same `name` do the same thing on different hosts. */
-function stepsOf(values, files) {
+function stepsOf(values: Values, files: Procedure['files']): readonly ProcedureStep[] {
   const { first, second, dataDir } = values;
-  const write = (file) => HOSTS.map((host) => ({ name: file, host, write: file, text: files[file] }));
-  const run = (name, hosts, line, input) => hosts.map((host) => ({ name, host, run: line, ...(input && { input }) }));
+  const write = (file: keyof typeof files): ProcedureStep[] =>
+    HOSTS.map((host) => ({ name: file, host, write: file, text: files[file] }));
+  const run = (name: string, hosts: readonly string[], line: string, input?: string): ProcedureStep[] =>
+    hosts.map((host) => ({ name, host, run: line, ...(input && { input }) }));
   const zooKeeper = [
     write('zoo.cfg'),
     run('mkdir', HOSTS, `mkdir -p ${dataDir}`),
@@ -94,7 +141,7 @@ function stepsOf(values, files) {
     run('start-zookeeper', HOSTS, 'zkServer.sh start'),
   ];
   const hdfs = [
-    ...['core-site.xml', 'hdfs-site.xml', 'workers'].map(write),
+    ...([CORE, HDFS, 'workers'] as const).map(write),
     run('start-journalnode', HOSTS, 'hdfs --daemon start journalnode'),
     // A format asks once for the name directory and once for the JournalNodes, if they have data.
     run('format', [first], 'hdfs namenode -format', 'Y\nY\n'),
@@ -111,12 +158,12 @@ function stepsOf(values, files) {
   ].flat();
 }
 
-export function procedureOf(values) {
-  const properties = propertiesOf(values);
+export function procedureOf(values: Values, properties: Properties = propertiesOf(values)): Procedure {
   const files = {
-    ...Object.fromEntries(Object.entries(properties).map(([file, entries]) => [file, render(file, entries)])),
+    [ZOO]: render(ZOO, properties[ZOO]),
+    [CORE]: render(CORE, properties[CORE]),
+    [HDFS]: render(HDFS, properties[HDFS]),
     workers: `${HOSTS.join('\n')}\n`,
   };
-  const myids = Object.fromEntries(HOSTS.map((host) => [host, myidOf(host)]));
-  return { values, properties, files, myids, steps: stepsOf(values, files) };
+  return { values, properties, files, steps: stepsOf(values, files) };
 }

@@ -1,12 +1,15 @@
-/** Plausible corruptions of a text. Each takes the correct text and a source of random choices. */
+/** Plausible corruptions of a text. */
+import type { Choices } from './choices.js';
+
+export type Corruption = (correct: string, random: Choices) => string;
 
 /** Drops, doubles or swaps a letter of one word, or changes its case. */
-export function typo(text, { pick, below }) {
+export function typo(text: string, { pick, below }: Choices): string {
   const { 0: word, index } = pick(
     [...text.matchAll(/[A-Za-z]{2,}/g)].sort((a, b) => b[0].length - a[0].length).slice(0, 2),
   );
   const at = 1 + below(word.length - 1);
-  const [head, letter, tail] = [word.slice(0, at), word[at], word.slice(at + 1)];
+  const [head, letter, tail] = [word.slice(0, at), word.charAt(at), word.slice(at + 1)];
   const variants = [
     head + tail,
     head + letter + letter + tail,
@@ -17,19 +20,19 @@ export function typo(text, { pick, below }) {
 }
 
 /** Misspells a key, or gets one of its separators wrong. */
-export function keyTypo(key, random) {
+export function keyTypo(key: string, random: Choices): string {
   const variants = [typo(key, random), typo(key, random), key.replace('-', '.'), key.replace('-', '_')];
   return random.pick(variants.filter((it) => it !== key));
 }
 
-export function hostTypo(text, { pick }) {
+export function hostTypo(text: string, { pick }: Choices): string {
   const [host] = pick([...text.matchAll(/\bm\d\b/g)]);
   return text.replace(host, pick([`n${host[1]}`, `m0${host[1]}`, `mm${host[1]}`, `node${host[1]}`]));
 }
 
 /** Changes the first port wherever it occurs. */
-export function wrongPort(text, { pick }) {
-  const [port] = /\b\d{4,5}\b/.exec(text);
+export function wrongPort(text: string, { pick }: Choices): string {
+  const [port = ''] = /\b\d{4,5}\b/.exec(text) ?? [];
   const swapped = port.slice(0, -2) + port.at(-1) + port.at(-2);
   return text.replaceAll(
     port,
@@ -38,19 +41,21 @@ export function wrongPort(text, { pick }) {
 }
 
 export const replacing =
-  (pattern, ...replacements) =>
+  (pattern: string | RegExp, ...replacements: readonly string[]): Corruption =>
   (text, { pick }) =>
     text.replace(pattern, pick(replacements));
 
 /** A name that was left over from the tutorial. */
-export const tutorialName = (text, { pick }) => text.replace(/[\w-]+$/, pick(['mycluster', 'cluster1']));
+export const tutorialName: Corruption = (text, { pick }) => text.replace(/[\w-]+$/, pick(['mycluster', 'cluster1']));
 
-const inOneLine = (part, replacement) => (text, random) => {
-  const { index } = random.pick([...text.matchAll(new RegExp(part, 'g'))]);
-  return text.slice(0, index) + replacement + text.slice(index + part.length);
-};
+const inOneLine =
+  (part: string, replacement: string): Corruption =>
+  (text, random) => {
+    const { index } = random.pick([...text.matchAll(new RegExp(part, 'g'))]);
+    return text.slice(0, index) + replacement + text.slice(index + part.length);
+  };
 
-export const BROKEN_XML = {
+export const BROKEN_XML: Readonly<Record<string, Corruption>> = {
   'a property is not closed': inOneLine('  </property>\n', ''),
   'an end tag has no slash': inOneLine('</value>', '<value>'),
   'an end tag is misspelt': inOneLine('</name>', '</nmae>'),
