@@ -8,7 +8,7 @@ HISTFILE=/dev/null HISTSIZE=1000
 IGNOREEOF=2
 
 _lesson_homes=${HADOOP_HOME%/*/*}
-_lesson_logins=()
+_lesson_logins=() _lesson_directories=()
 _lesson_id=0 _lesson_request=task _lesson_entry=
 
 function _lesson_report {
@@ -29,6 +29,8 @@ declare -r +x PROMPT_COMMAND=_lesson_report
 
 function hint { _lesson_request=hint; }
 function task { _lesson_request=task; }
+function verify { _lesson_request=verify; }
+function answer { _lesson_request=answer=${1//[[:space:]]/}; }
 # Bash ignores the first exit while there are stopped jobs.
 function quit { builtin exit 0 2> /dev/null; builtin exit 0 2> /dev/null; }
 function restart { _lesson_request=restart; _lesson_report; quit; }
@@ -40,6 +42,7 @@ function _lesson_enter { builtin . "$_lesson_homes/$1/variables" && _halab_read_
 function ssh {
   if [[ $# == 1 && -f $_lesson_homes/${1#*@}/variables && $BASH_SUBSHELL == 0 && /dev/fd/0 -ef /dev/fd/4 ]]; then
     _lesson_logins=("$HALAB_HOST" "${_lesson_logins[@]}")
+    _lesson_directories=("$PWD" "${_lesson_directories[@]}")
     _lesson_enter "${1#*@}"
   else command ssh "$@"; fi
 }
@@ -50,8 +53,8 @@ function exit {
   ((BASH_SUBSHELL == 0)) || builtin exit "$@"
   if ((${#_lesson_logins[@]} == 0)); then _lesson_request=exit
   else
-    _lesson_enter "${_lesson_logins[0]}"
-    _lesson_logins=("${_lesson_logins[@]:1}")
+    _lesson_enter "${_lesson_logins[0]}" && builtin cd "${_lesson_directories[0]}"
+    _lesson_logins=("${_lesson_logins[@]:1}") _lesson_directories=("${_lesson_directories[@]:1}")
   fi
 }
 function logout { exit; }

@@ -2,6 +2,7 @@
  * LabError: the one error type of the project. What a user sees is `message` (what is wrong, with the file, key, line,
  * port or directory) and `remedy` (what to do about it); what code looks at is `code` and `data`.
  */
+import { showsOnlySymptoms } from './symptoms.js';
 
 /** The closed set of codes. The ones in capitals are ours; the others are KeeperException's names. */
 const CODES = {
@@ -140,7 +141,7 @@ export class LabError extends Error {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
     this.name = 'LabError';
     this.code = code;
-    this.remedy = options.remedy;
+    this.remedy = showsOnlySymptoms() ? undefined : options.remedy;
     this.data = options.data ?? NO_DATA;
   }
 

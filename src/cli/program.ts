@@ -5,7 +5,7 @@ import { addFaultCommands } from '../commands/definitions/faults.js';
 import { addProcessCommands } from '../commands/definitions/processes.js';
 import { configureHelp } from '../commands/help.js';
 import { newProgram } from '../commands/program.js';
-import { setExitCode } from '../tools/shared/embedding.js';
+import { commandEnv, setExitCode } from '../tools/shared/embedding.js';
 import { Exit, notice, print, printJson, report, writeErr, writeOut } from '../tools/shared/terminal.js';
 import { version } from '../tools/shared/version.js';
 import { addClientCommands } from './definitions/clients.js';
@@ -18,6 +18,7 @@ import { addSetupCommands } from './definitions/setup.js';
 import { addSimulationCommands } from './definitions/simulation.js';
 import { untilInterrupted } from './interrupt.js';
 import { printPage, textStyle } from './text-output.js';
+import { refuseInUnsolvedLab } from './unsolved-lab.js';
 
 const CONTEXT: CommandContext = {
   open: async (options, use) => (await import('./live-cluster.js')).liveCluster(options, use),
@@ -31,11 +32,13 @@ const CONTEXT: CommandContext = {
 };
 
 /** Loads and runs a command, and sets the exit code. */
-export async function perform(invocation: Invocation): Promise<void> {
+export async function perform(invocation: Invocation, command?: HalabCommand): Promise<void> {
   try {
+    if (command !== undefined) refuseInUnsolvedLab(command, commandEnv());
     setExitCode((await (await invocation())(CONTEXT)) ?? Exit.OK);
   } catch (error) {
-    setExitCode(report(error));
+    const code = report(error);
+    setExitCode(command?.name() === 'check' && command.parent?.parent === null ? Exit.UNKNOWN : code);
   }
 }
 

@@ -14,7 +14,12 @@ import { SIGNALS } from '../interrupt.js';
 const progressKey = (lesson: LessonInfo): string => (isBundled(lesson) ? lesson.id : resolve(lesson.file));
 
 /** A single bundled lesson continues with the rest of the course. */
-export async function play(named: readonly LessonInfo[], initial: Language, capabilities: Capabilities): Promise<void> {
+export async function play(
+  named: readonly LessonInfo[],
+  initial: Language,
+  capabilities: Capabilities,
+  seed: string | undefined,
+): Promise<void> {
   let [lesson] = named;
   let language = initial;
   let saveError: unknown;
@@ -29,7 +34,7 @@ export async function play(named: readonly LessonInfo[], initial: Language, capa
       }
     };
     const saved = readProgress(process.env).get(key);
-    const outcome = await playOne(lesson, { language, capabilities, next, saved, onProgress });
+    const outcome = await playOne(lesson, { language, capabilities, next, saved, onProgress }, seed);
     language = outcome.language;
     if (outcome.commands?.length)
       print([WORDS[language].tryLive + WORDS[language].colon, ...outcome.commands].join('\n  '));
@@ -38,7 +43,11 @@ export async function play(named: readonly LessonInfo[], initial: Language, capa
   if (saveError !== undefined) notice(`halab: ${WORDS[language].notSaved(messageOf(saveError))}`);
 }
 
-async function playOne(info: LessonInfo, settings: Omit<PlayOptions, 'signal'>): Promise<Outcome> {
+async function playOne(
+  info: LessonInfo,
+  settings: Omit<PlayOptions, 'signal'>,
+  seed: string | undefined,
+): Promise<Outcome> {
   const { kind } = info;
   const controller = new AbortController();
   const options = { ...settings, signal: controller.signal };
@@ -48,21 +57,21 @@ async function playOne(info: LessonInfo, settings: Omit<PlayOptions, 'signal'>):
   };
   for (const name of SIGNALS) process.on(name, onSignal);
   try {
-    return kind === 'live' ? await playLive(info, options) : await playLesson(await loadLesson(info), options);
+    return kind === 'live' ? await playLive(info, options, seed) : await playLesson(await loadLesson(info), options);
   } finally {
     for (const name of SIGNALS) process.off(name, onSignal);
   }
 }
 
-async function playLive(info: LessonInfo, options: PlayOptions): Promise<Outcome> {
+async function playLive(info: LessonInfo, options: PlayOptions, seed: string | undefined): Promise<Outcome> {
   const { language, capabilities, signal, saved, onProgress } = options;
   const lesson = (await import('../../learn/live/format.js')).readLiveLesson(info.file);
-  const steps = lesson.steps.length;
   const { runLiveLesson } = await import('../../learn/live/run.js');
   const { completed } = await runLiveLesson(lesson, {
     dir: lessonLabDir(process.env, progressKey(info)),
-    completedSteps: saved?.steps === steps ? Math.min(Math.max(saved.step - 1, 0), steps - 1) : 0,
-    onProgress: (done) => onProgress({ completed: done === steps, step: done === steps ? 0 : done + 1, steps }),
+    saved,
+    onProgress,
+    seed,
     language,
     signal,
     env: process.env,

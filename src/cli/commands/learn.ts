@@ -1,15 +1,17 @@
 /** `halab learn`: lists, plays, prints or exports lessons. */
 import { writeFile } from 'node:fs/promises';
 import { LabError, messageOf } from '../../base/errors.js';
+import { shellWord } from '../../base/shell-word.js';
 import { terminalText, type Capabilities } from '../../dashboard/terminal-text.js';
 import { plainText, span, type Line } from '../../dashboard/text.js';
+import { checkDestinations } from '../../explain/output/destinations.js';
 import { listLessons } from '../../learn/format/catalogue.js';
 import { contentOf, lessonNamed, localeLanguage } from '../../learn/player/course.js';
 import { readProgress } from '../../learn/player/progress.js';
 import { lessonLines } from '../../learn/print/lesson.js';
 import { courseLines } from '../../learn/print/list.js';
 import type { Language, LessonInfo } from '../../learn/types.js';
-import { notice, printJson } from '../../tools/shared/terminal.js';
+import { Exit, notice, printJson } from '../../tools/shared/terminal.js';
 import { printPage, textStyle } from '../text-output.js';
 
 interface LearnOptions {
@@ -17,13 +19,47 @@ interface LearnOptions {
   readonly print?: boolean;
   readonly html?: string;
   readonly json?: boolean;
+  readonly seed?: string;
+  readonly handIn?: string;
+  readonly student?: string;
+  readonly mark?: string;
+  readonly csv?: string;
 }
 
-export async function learn(names: readonly string[], options: LearnOptions): Promise<void> {
+/** Resolves with the exit code. */
+export async function learn(names: readonly string[], options: LearnOptions): Promise<number> {
+  const { handIn, student, seed, mark, csv, json = false } = options;
+  if (student !== undefined && handIn === undefined)
+    throw usage('--student is the name in a hand-in file.', 'Add --hand-in FILE.');
+  if (csv !== undefined && mark === undefined) throw usage('--csv writes the marks of a class.', 'Add --mark DIR.');
+  if ((handIn ?? mark) !== undefined && names.length > 0)
+    throw usage(
+      `--${handIn === undefined ? 'mark' : 'hand-in'} covers all lessons, and takes none: ${names.join(' ')}`,
+      handIn === undefined ? 'Specify one directory.' : 'Put a name with spaces in quotes: --student "FIRST LAST".',
+    );
+  if (mark !== undefined) return (await import('./learn-class.js')).mark(mark, csv, json);
+  if (handIn !== undefined) await (await import('./learn-class.js')).handIn(handIn, student, seed);
+  else await showLessons(names, options);
+  return Exit.OK;
+}
+
+const usage = (message: string, remedy: string): LabError => new LabError('USAGE', message, { remedy });
+
+async function checkSeed(named: readonly LessonInfo[], seed: string, canPlay: boolean): Promise<void> {
+  const contents = await Promise.all(named.filter(({ kind }) => kind === 'live').map(contentOf));
+  if (!contents.some((content) => 'start' in content && content.start === 'broken'))
+    throw usage('--seed selects the broken cluster of a lesson.', `Type: halab learn repair --seed ${shellWord(seed)}`);
+  if (!canPlay)
+    throw usage('A broken cluster needs a terminal.', 'Run the lesson in one, or omit --seed to print its text.');
+}
+
+async function showLessons(names: readonly string[], options: LearnOptions): Promise<void> {
   const { env, stdin, stdout } = process;
   const lessons = names.length === 0 ? listLessons() : names.map(lessonNamed);
   const isOnlyChinese = lessons.every(({ languages }) => !languages.includes('en'));
   const language = options.lang ?? (isOnlyChinese ? 'zh' : localeLanguage(env));
+  const canPlay = stdin.isTTY && stdout.isTTY && env.TERM !== 'dumb';
+  if (options.seed !== undefined) await checkSeed(names.length === 0 ? [] : lessons, options.seed, canPlay);
   if (options.html !== undefined) return writePage(options.html, lessons, options.lang);
   if (options.json) return names.length === 0 ? printListJson(lessons, language) : printContentJson(lessons);
 
@@ -36,9 +72,9 @@ export async function learn(names: readonly string[], options: LearnOptions): Pr
   if (names.length === 0 && !options.print) {
     const flags = options.lang === undefined ? '' : ` --lang ${options.lang}`;
     printLines(courseLines(lessons, readProgress(env), { language, width, flags }));
-  } else if (options.print || !stdin.isTTY || !stdout.isTTY || env.TERM === 'dumb')
+  } else if (options.print || !canPlay)
     for (const lesson of lessons) printLines(lessonLines(await contentOf(lesson), language, width));
-  else await (await import('./learn-play.js')).play(lessons, language, capabilities);
+  else await (await import('./learn-play.js')).play(lessons, language, capabilities, options.seed);
 }
 
 /** Without colour there are no styles at all. Symbols may fall back to ASCII, but the words of a lesson are kept. */
@@ -78,6 +114,7 @@ async function writePage(file: string, lessons: readonly LessonInfo[], language:
     throw new LabError('USAGE', `--html expects the page to write, but ${file} names a lesson.`, {
       remedy: 'Name the lesson first: halab learn LESSON --html course.html',
     });
+  checkDestinations({ html: file });
   const page = await (await import('../../learn/page/page.js')).coursePage(lessons, language);
   if (file === '-') return printPage(page);
   await writeFile(file, page).catch((error: unknown) => {

@@ -2,6 +2,7 @@
 import type { Endpoint } from '../../base/endpoint.js';
 import { LabError } from '../../base/errors.js';
 import { isAddress, isLoopback, isWildcard } from '../../base/host-port.js';
+import { symptomOr } from '../../base/symptoms.js';
 import type { SharedHosts } from '../plan/shared-address.js';
 
 export interface BoundaryOptions {
@@ -84,7 +85,10 @@ export class Boundary {
     if (where === undefined && (this.#hasLeft || (isAddress(name) && isLoopback(name)))) return host;
     throw new LabError(
       'OUTSIDE_LAB',
-      `${where === undefined ? '' : `${where}: `}${host} is not a host of this lab, so the lab does not connect to it`,
+      symptomOr(
+        `java.net.UnknownHostException: ${host}`,
+        `${where === undefined ? '' : `${where}: `}${host} is not a host of this lab, so the lab does not connect to it`,
+      ),
       { remedy: 'To reach it on purpose, type its address on the command line.', data: { host } },
     );
   }

@@ -15,7 +15,7 @@ export function confinedNet(net: Net, boundary: Boundary, warn: (text: string) =
       return find();
     } catch (error) {
       if (!hasCode(error, 'OUTSIDE_LAB')) throw error;
-      if (!warned.has(error.message)) warn(`${error.message}. ${error.remedy}`);
+      if (!warned.has(error.message)) warn(`${error.message}. ${error.remedy ?? ''}`.trimEnd());
       warned.add(error.message);
       return error;
     }

@@ -139,6 +139,9 @@ export const temporaryDir = (dir: string): string => join(dir, NAMES.homes, '.tm
 export const byHandFile = (dir: string): string => join(dir, NAMES.homes, '.by-hand');
 /** Whether the plan has `byHand`, for a process that knows only the lab's directory. */
 export const isByHand = (dir: string | undefined): dir is string => !!dir && existsSync(byHandFile(dir));
+/** Exists from when a lesson has broken the cluster until the learner has repaired it (base/symptoms.ts). */
+export const unsolvedFile = (dir: string): string => join(dir, NAMES.homes, '.unsolved');
+export const isUnsolved = (dir: string | undefined): boolean => !!dir && existsSync(unsolvedFile(dir));
 /** The lab and the host whose own Hadoop directory this is, if that lab is built by hand. */
 export function handBuiltPlaceOf(confDir: string): ConfPlace | undefined {
   const home = resolve(confDir, '../../..');

@@ -3,6 +3,7 @@
  * files that describe no pair of NameNodes. Mirrors HAUtil.isHAEnabled and its callers.
  */
 import { LabError } from '../../base/errors.js';
+import { symptomOr } from '../../base/symptoms.js';
 import type { Configuration } from './contract.js';
 import { getSuffixed, hasRpcAddress, nameNodeIds, nameserviceIds, SHARED_EDITS } from './nameservice.js';
 
@@ -26,5 +27,9 @@ export function withoutRequiredHa(conf: Configuration, need: HaNeed, error: LabE
           message: 'dfs.nameservices is not set: HA needs a nameservice',
           remedy: 'Set dfs.nameservices and dfs.ha.namenodes.<nameservice> in hdfs-site.xml.',
         };
-  return new LabError(error.code, `${apache} ${message}`, { remedy, data: error.data, cause: error });
+  return new LabError(error.code, symptomOr(apache, `${apache} ${message}`), {
+    remedy,
+    data: error.data,
+    cause: error,
+  });
 }

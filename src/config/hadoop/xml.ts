@@ -117,7 +117,7 @@ export function parseXml(
     const error = new LabError('BAD_CONFIG', `${file}: line ${lineMap(1)}: the file is empty`, {
       remedy: 'write at least <configuration></configuration>',
     });
-    throw withJavaException(error, woodstoxError(bare)?.exception);
+    throw withJavaException(error, woodstoxError(bare)?.exception, ` (${file})`);
   }
   const expansion = checkXmlLimits(bare, file, lineMap);
   onExpansion?.(expansion);
@@ -187,7 +187,7 @@ function badXml(file: string, line: number, problem: string, text = '', mend = '
     remedy: TEMPLATE.test(text) ? FILL_IN : mend,
     data: { file, line },
   });
-  return withJavaException(error, text === '' ? undefined : woodstoxError(text)?.exception);
+  return withJavaException(error, text === '' ? undefined : woodstoxError(text)?.exception, ` (${file}: line ${line})`);
 }
 
 /** Files that entities stand for (`<!ENTITY name SYSTEM "file">`), put in where those are named. */

@@ -36,25 +36,33 @@ export function checkDestinations(options: Destinations, inputs: ReadonlySet<str
   for (const [name, kind] of Object.entries(KINDS)) {
     const [option, file] = [`--${name}`, options[name as keyof typeof KINDS]];
     if (file === undefined) continue;
-    const refusal = (reason: string): LabError =>
-      new LabError('USAGE', `${option} ${file}: ${reason}`, { remedy: `Specify another file after ${option}.` });
-    let target: string;
-    try {
-      target = file === '-' ? file : writableTarget(file);
-    } catch (error) {
-      throw refusal(`cannot be written: ${failureText(error)}`);
-    }
-    if (optionByTarget.has(target)) throw refusal(`${optionByTarget.get(target)} writes there too`);
+    const target = checkDestination(option, file, kind, inputs);
+    if (optionByTarget.has(target)) throw refusal(option, file, `${optionByTarget.get(target)} writes there too`);
     optionByTarget.set(target, option);
     files.push(file);
-    const existing = file === '-' ? undefined : statSync(file, { throwIfNoEntry: false });
-    if (existing?.isFile() !== true) continue;
-    if (inputs.has(target)) throw refusal('this would overwrite an input');
-    // In `--html *.log` the first log becomes the output, and a log can also arrive through a pipe.
-    if (existing.size > 0 && !kind.includes(realpathSync(file)))
-      throw refusal(`the file exists, and ${option} overwrites only ${kind.name}`);
   }
   return files;
+}
+
+const refusal = (option: string, file: string, reason: string): LabError =>
+  new LabError('USAGE', `${option} ${file}: ${reason}`, { remedy: `Specify another file after ${option}.` });
+
+/** The same for one output, which may replace only a file of this kind. Returns its identity. */
+export function checkDestination(option: string, file: string, kind: Kind, inputs?: ReadonlySet<string>): string {
+  if (file === '-') return file;
+  let target: string;
+  try {
+    target = writableTarget(file);
+  } catch (error) {
+    throw refusal(option, file, `cannot be written: ${failureText(error)}`);
+  }
+  const existing = statSync(file, { throwIfNoEntry: false });
+  if (existing?.isFile() !== true) return target;
+  if (inputs?.has(target)) throw refusal(option, file, 'this would overwrite an input');
+  // In `--html *.log` the first log becomes the output, and a log can also arrive through a pipe.
+  if (existing.size > 0 && !kind.includes(realpathSync(file)))
+    throw refusal(option, file, `the file exists, and ${option} overwrites only ${kind.name}`);
+  return target;
 }
 
 /** The identities of the YAML files that `--conf` may read: a topology, or Kubernetes ConfigMaps. */

@@ -1,9 +1,11 @@
 /**
  * The ids of the bundled lessons in course order. This file imports nothing, so shell completion can load it.
  *
- * Users name lessons by number, and saved progress counts steps. So add lessons, and a lesson's steps, only at the end.
+ * A lesson's number is its index. Users name lessons by number, and saved progress counts steps. So add lessons, and a
+ * lesson's steps, only at the end.
  */
 export const COURSE: readonly string[] = [
+  'failover',
   'znodes',
   'sessions-watches',
   'first-election',
@@ -21,4 +23,5 @@ export const COURSE: readonly string[] = [
   'build-it',
   'zab',
   'election-rounds',
+  'repair',
 ];

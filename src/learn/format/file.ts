@@ -1,5 +1,5 @@
 /** What every kind of lesson file shares: the YAML reader, the header and bilingual texts. */
-import { isMap, isScalar, visit, YAMLMap } from 'yaml';
+import { isCollection, isMap, isScalar, visit, YAMLMap } from 'yaml';
 import { readYaml, type YamlErrorFactory } from '../../config/yaml.js';
 import { attempt, Reading, refuse, TooManyProblemsError, top, type Place } from '../../drill/file/reading.js';
 import { either, may, must, object, scalar, turned, word, type Shape } from '../../drill/file/shape.js';
@@ -32,9 +32,9 @@ export const text: Shape<Text> = turned(either(translations, paragraph), (given,
   return { en, zh: given.zh ?? en };
 });
 
-/** The value of a key in a mapping, so that a problem is reported at its own line. */
-export function valueAt(node: unknown, key: string): unknown {
-  return (isMap(node) ? node.get(key, true) : undefined) ?? node;
+/** The value of a key in a mapping or of an index in a list, so that a problem is reported at its own line. */
+export function valueAt(node: unknown, key: string | number): unknown {
+  return (isCollection(node) ? node.get(key, true) : undefined) ?? node;
 }
 
 const ID = /^[a-z0-9][a-z0-9-]{0,39}$/;

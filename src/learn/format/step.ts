@@ -24,7 +24,7 @@ const duration = turned(time, (ms, place, node) =>
   ms <= STEP_LIMIT_MS ? ms : refuse(place, node, 'the duration is too long', 'Specify at most 10m.'),
 );
 
-const question: Shape<Question> = turned(
+export const question: Shape<Question> = turned(
   object('a mapping with prompt, choices and answer', {
     prompt: must(text, 'The question.'),
     choices: must(listOf(text), 'Two to four choices.'),

@@ -1,8 +1,10 @@
 /** Follows a learner through a live lesson. It takes commands and facts, and returns what to say. No I/O. */
 import { patternOf } from '../../drill/file/words.js';
-import type { Text } from '../types.js';
+import type { Answers } from '../player/slides.js';
+import type { Question, Text } from '../types.js';
 import {
   type Condition,
+  DAEMONS,
   type Facts,
   isMet,
   type LiveLesson,
@@ -19,18 +21,34 @@ export interface Typed {
 
 export type Remark =
   | { readonly type: 'task'; readonly step: LiveStep }
-  | { readonly type: 'done' | 'mistake' | 'hint'; readonly text: Text }
+  | { readonly type: 'done' | 'mistake' | 'text'; readonly text: Text }
+  | { readonly type: 'hint'; readonly text: Text; readonly stage?: string }
+  /** Commands, or lines of a file or a log, which are not wrapped. */
+  | { readonly type: 'verbatim'; readonly lines: readonly string[] }
+  | { readonly type: 'question'; readonly question: Question }
+  | { readonly type: 'verdict'; readonly question: Question; readonly choice: number }
+  | { readonly type: 'keptFiles'; readonly dir: string }
   /** `missing`: what the step still needs. `stopped`: daemons of earlier steps that should be running. */
   | { readonly type: 'missing' | 'stopped'; readonly conditions: readonly Condition[] }
   /** A problem in the learner's files. It is reported again for each `revision` of them. */
   | { readonly type: 'configuration'; readonly text: Text; readonly revision: string | undefined }
   | { readonly type: 'wrongHost'; readonly host: string; readonly wanted: readonly string[] }
   | { readonly type: 'intro' | 'failed' | 'waiting' | 'finished' | 'removed' | 'exit' }
-  | { readonly type: 'resumed' | 'restarting' | 'saved' };
+  | { readonly type: 'resumed' | 'restarting' | 'starting' | 'saved' | 'noQuestion' };
+
+const RUNNING: readonly Condition[] = [
+  ...DAEMONS.map((subject): Condition => ({ subject, predicate: 'running', negated: false })),
+  { subject: 'nn1', predicate: 'active', negated: false },
+];
 
 export class Coach {
   readonly #steps: readonly LiveStep[];
+  /** What is true before the first step. */
+  readonly #initial: readonly Condition[];
   #index: number;
+  #answers: Answers = {};
+  /** The current step's question, once the rest of the step is done. */
+  #asked: Question | undefined;
   #facts: Facts = new Set();
   #reviews: Reviews = new Map();
   /** Whether the command that the current step requires has succeeded. */
@@ -39,8 +57,9 @@ export class Coach {
   #reported: readonly string[] = [];
 
   /** `completed` is the number of steps that an earlier session has completed. */
-  constructor({ steps }: LiveLesson, completed = 0) {
+  constructor({ steps, start }: LiveLesson, completed = 0) {
     this.#steps = steps;
+    this.#initial = start === 'running' ? RUNNING : [];
     this.#index = completed;
   }
 
@@ -51,14 +70,18 @@ export class Coach {
   /** The subjects that are in this state after the completed steps. The latest step that mentions one decides. */
   expected(predicate: 'running' | 'active'): readonly string[] {
     const subjects = new Set<string>();
-    for (const step of this.#steps.slice(0, this.#index))
-      for (const each of [...step.goal, ...step.await]) {
-        if (each.predicate !== predicate) continue;
-        if (predicate === 'active' && !each.negated) subjects.clear();
-        if (each.negated) subjects.delete(each.subject);
-        else subjects.add(each.subject);
-      }
+    const reached = this.#steps.slice(0, this.#index).flatMap((step) => [...step.goal, ...step.await]);
+    for (const each of [...this.#initial, ...reached]) {
+      if (each.predicate !== predicate) continue;
+      if (predicate === 'active' && !each.negated) subjects.clear();
+      if (each.negated) subjects.delete(each.subject);
+      else subjects.add(each.subject);
+    }
     return [...subjects];
+  }
+
+  get answers(): Answers {
+    return this.#answers;
   }
 
   get isFinished(): boolean {
@@ -72,12 +95,24 @@ export class Coach {
   }
 
   task(): readonly Remark[] {
-    return [this.#step === undefined ? { type: 'finished' } : { type: 'task', step: this.#step }];
+    return this.#step === undefined
+      ? [{ type: 'finished' }]
+      : [{ type: 'task', step: this.#step }, ...this.#question()];
+  }
+
+  /** `word` is what the learner typed after `answer`. */
+  answer(word: string): readonly Remark[] {
+    const question = this.#asked;
+    if (question === undefined) return [{ type: 'noQuestion' }];
+    const choice = Number(word.normalize('NFKC')) - 1;
+    if (question.choices[choice] === undefined) return this.#question();
+    this.#answers = { ...this.#answers, [this.#index]: choice };
+    return [{ type: 'verdict', question, choice }, ...this.#advance()];
   }
 
   hint(): readonly Remark[] {
     if (this.#step === undefined) return this.task();
-    return [{ type: 'hint', text: this.#step.hint }, ...this.#problems(true), ...this.missing()];
+    return [{ type: 'hint', text: this.#step.hint }, ...this.#problems(true), ...this.missing(), ...this.#question()];
   }
 
   missing(): readonly Remark[] {
@@ -105,7 +140,7 @@ export class Coach {
     const hadProblems = this.#reported.length > 0;
     const remarks: Remark[] = mistake === undefined ? [] : [{ type: 'mistake', text: mistake.text }];
     remarks.push(...this.#advance(), ...this.#newProblems());
-    if (remarks.length > 0 || this.isWaiting) return remarks;
+    if (remarks.length > 0 || this.isWaiting || this.#asked !== undefined) return remarks;
     if (progressed || (hadProblems && this.#reported.length === 0)) return this.missing();
     return command === undefined ? [] : generalAdvice(step, command);
   }
@@ -126,13 +161,22 @@ export class Coach {
   /** One command, such as start-dfs.sh, may complete several steps. */
   #advance(): readonly Remark[] {
     const remarks: Remark[] = [];
+    const wasAsked = this.#asked !== undefined;
     for (const step of this.#steps.slice(this.#index)) {
-      if (!this.#meets([...step.goal, ...step.await]) || (step.typed !== undefined && !this.#hasTyped)) break;
+      const isMade = this.#meets([...step.goal, ...step.await]) && (step.typed === undefined || this.#hasTyped);
+      if (!isMade && this.#asked === undefined) break;
+      this.#asked = this.#index in this.#answers ? undefined : step.question;
+      if (this.#asked !== undefined) break;
       remarks.push({ type: 'done', text: step.done });
       this.#index++;
       this.#hasTyped = false;
     }
-    return remarks.length === 0 ? [] : [...remarks, ...this.task()];
+    if (remarks.length > 0) return [...remarks, ...this.task()];
+    return wasAsked ? [] : this.#question();
+  }
+
+  #question(): readonly Remark[] {
+    return this.#asked === undefined ? [] : [{ type: 'question', question: this.#asked }];
   }
 
   #newProblems(): readonly Remark[] {
@@ -165,7 +209,7 @@ export class Coach {
       .filter(({ typed, when }) => typed === undefined && this.#meets(when));
     if (mistakes.length > 0) return mistakes.map(({ text }) => ({ type: 'mistake', text }));
     // The latest step that mentions a daemon decides whether it should be running.
-    const goals = this.#steps.slice(0, this.#index + 1).flatMap(({ goal }) => goal);
+    const goals = [...this.#initial, ...this.#steps.slice(0, this.#index + 1).flatMap(({ goal }) => goal)];
     const daemons = new Map(goals.filter((each) => each.predicate === 'running').map((each) => [each.subject, each]));
     const conditions = [...daemons.values()].filter(
       (each) => !each.negated && !this.#step?.goal.includes(each) && !isMet(each, this.#facts),

@@ -56,7 +56,7 @@ async function settledRoles(lab: Lab): Promise<readonly RoleStatus[]> {
   }
 }
 
-function isServing(role: RoleStatus, all: readonly RoleStatus[]): boolean {
+export function isServing(role: RoleStatus, all: readonly RoleStatus[]): boolean {
   if (role.kind === 'zookeeper') return role.mode === 'leader' || role.mode === 'follower';
   if (role.kind !== 'datanode') return role.answers;
   return role.answers && all.every(({ kind, id }) => kind !== 'namenode' || role.liveAt?.includes(id));
@@ -82,7 +82,7 @@ function storageFacts(lab: Lab): readonly Fact[] {
   return facts;
 }
 
-async function hasElectionZnode(lab: Lab, { address, port }: RoleStatus): Promise<boolean> {
+export async function hasElectionZnode(lab: Lab, { address, port }: RoleStatus): Promise<boolean> {
   const host = clientHost(lab, CLIENT_ID);
   const client = new ZooKeeperClient(host, { connectString: `${address}:${port}`, sessionTimeoutMs: 2 * TIMEOUT_MS });
   const stat = await withLimit(host, client.exists(lab.plan.electionZnode), TIMEOUT_MS).catch(() => undefined);

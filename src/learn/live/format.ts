@@ -3,10 +3,10 @@ import { refuse, refuseWord } from '../../drill/file/reading.js';
 import { listOf, may, must, object, oneOrMore, turned, word } from '../../drill/file/shape.js';
 import { flag, pattern, text as plain } from '../../drill/file/words.js';
 import { lessonSource } from '../format/catalogue.js';
-import { HEADER, readLessonFile, text } from '../format/file.js';
-import { type Condition, HOSTS, type LiveLesson, type LiveStep, type Predicate } from './lesson.js';
+import { HEADER, readLessonFile, text, valueAt } from '../format/file.js';
+import { question } from '../format/step.js';
+import { type Condition, DAEMONS, HOSTS, type LiveLesson, type LiveStep, type Predicate } from './lesson.js';
 
-const DAEMONS = ['zk1', 'zk2', 'zk3', 'jn1', 'jn2', 'jn3', 'zkfc1', 'zkfc2', 'dn1', 'dn2', 'dn3'];
 const NAME_NODE: readonly Predicate[] = ['running', 'serving', 'formatted', 'mismatched', 'active', 'standby'];
 
 const PREDICATES = new Map<string, readonly Predicate[]>([
@@ -60,22 +60,49 @@ const step = turned(
     title: must(text, 'The heading.'),
     text: must(text, 'What to do and why.'),
     commands: must(listOf(command), 'The suggested commands.'),
-    goal: must(conditions, 'The state that the learner has to produce.'),
+    goal: may(conditions, 'The state that the learner has to produce.'),
     await: may(conditions, 'The state that the cluster then reaches by itself.'),
     typed: may(typed, 'A command that must succeed.'),
+    question: may(question, 'Asked when the rest of the step is done.'),
     hint: must(text, 'Shown by the hint command.'),
     done: must(text, 'Shown when the step is complete.'),
     mistakes: may(listOf(mistake), 'The usual mistakes.'),
   }),
-  (read): LiveStep => ({ await: [], mistakes: [], ...read, commands: read.commands.flat() }),
+  (read): LiveStep => ({ goal: [], await: [], mistakes: [], ...read, commands: read.commands.flat() }),
 );
 
-const lesson = object('a live lesson', {
+const fields = object('a live lesson', {
   ...HEADER,
   configured: may(flag, 'With false, the learner writes the configuration files. Default: true.'),
+  start: may(word('start', ['running', 'broken']), 'How the cluster begins. Default: unformatted.'),
   intro: must(text, 'Shown first.'),
   steps: must(listOf(step), 'The steps in order.'),
   outro: must(text, 'Shown after the last step.'),
+});
+
+const lesson = turned(fields, (read, place, node) => {
+  const { start, configured, steps } = read;
+  const at = (key: string): unknown => valueAt(node, key);
+  if (start !== undefined && configured !== undefined)
+    refuse(place, at('start'), 'start and configured exclude each other', 'Remove one of them.');
+  const isChecked = (each: LiveStep): boolean => each.goal.length > 0 || (each.typed ?? each.question) !== undefined;
+  const hasRules = (each: LiveStep): boolean => isChecked(each) || each.await.length + each.mistakes.length > 0;
+  if (start === 'broken' && (steps.length !== 1 || steps.some(hasRules)))
+    refuse(
+      place,
+      at('steps'),
+      'a broken cluster has one step, which only describes the task',
+      'Keep one step, with title, text, commands, hint and done.',
+    );
+  const unchecked = start === 'broken' ? -1 : steps.findIndex((each) => !isChecked(each));
+  if (unchecked >= 0)
+    refuse(
+      place,
+      valueAt(at('steps'), unchecked),
+      `step ${unchecked + 1} has nothing to check`,
+      'Add goal, typed or question.',
+    );
+  return read;
 });
 
 /** Throws LabError `BAD_LESSON` with the file, line and fix of each problem. */

@@ -1,8 +1,9 @@
 /** A live lesson as plain data: what the learner types in a lab shell, and how the result is checked. */
-import type { Text } from '../types.js';
+import type { Question, Text } from '../types.js';
 
 /** Live lessons run on the default cluster. */
 export const HOSTS = ['m1', 'm2', 'm3'] as const;
+export const DAEMONS = ['zk1', 'zk2', 'zk3', 'jn1', 'jn2', 'jn3', 'nn1', 'nn2', 'zkfc1', 'zkfc2', 'dn1', 'dn2', 'dn3'];
 export const SITE_FILES = ['core-site.xml', 'hdfs-site.xml'] as const;
 
 export type Predicate =
@@ -54,6 +55,8 @@ export interface LiveStep {
   readonly await: readonly Condition[];
   /** A command that must succeed, for a step that changes no state. */
   readonly typed?: string;
+  /** Asked when the rest of the step is done. Any answer completes the step. */
+  readonly question?: Question;
   readonly hint: Text;
   readonly done: Text;
   readonly mistakes: readonly Mistake[];
@@ -67,6 +70,8 @@ export interface LiveLesson {
   readonly summary: Text;
   /** With false, the lab has blank hosts, each with its own empty site files and without zoo.cfg. */
   readonly configured?: boolean;
+  /** Without it, the cluster is unformatted. `broken` is the exercise of repair/, which `steps` only describes. */
+  readonly start?: 'running' | 'broken';
   readonly intro: Text;
   readonly steps: readonly LiveStep[];
   readonly outro: Text;

@@ -1,7 +1,9 @@
 /** Words and lays out the coach's remarks. A bar in the margin sets them apart from the output of commands. */
+import { printableLine } from '../../base/printable.js';
 import { type Plan, rolesOfPlan } from '../../cluster/plan/plan.js';
 import { terminalText } from '../../dashboard/terminal-text.js';
 import { type Line, plainText, type Style, span } from '../../dashboard/text.js';
+import { verdictLabel } from '../player/labels.js';
 import { hanging } from '../player/paragraph.js';
 import type { Language, Text } from '../types.js';
 import type { Remark } from './coach.js';
@@ -21,6 +23,17 @@ const WORDS = {
       'The lesson checks the cluster after each command. Type `hint` for help, ' +
       '`task` to see the step again, `restart` to start over, or `quit` to stop and resume later.',
     zh: '每执行一条命令，课程都会检查集群状态。输入 `hint` 查看提示，`task` 重看当前步骤，`restart` 从头再来，`quit` 退出（下次可以继续）。',
+  },
+  repairUsage: {
+    en:
+      'Type `verify` when you think that it is repaired, `hint` for help, `task` to see the task again, ' +
+      '`restart` to start over, or `quit` to stop and resume later.',
+    zh: '觉得修好了就输入 `verify`。输入 `hint` 查看提示，`task` 重看任务，`restart` 从头再来，`quit` 退出（下次可以继续）。',
+  },
+  starting: { en: 'Starting the cluster...', zh: '正在启动集群……' },
+  noQuestion: {
+    en: 'No question is open. Type `task` to see the step.',
+    zh: '现在没有要回答的问题。输入 `task` 查看当前步骤。',
   },
   failed: { en: 'That command failed. Type `hint` for help.', zh: '这条命令失败了。输入 `hint` 查看提示。' },
   waiting: {
@@ -61,7 +74,7 @@ const UNMET: Readonly<Record<Predicate, Readonly<Record<Language, readonly [stri
   written: { en: ['is missing or empty', 'still exists'], zh: ['不存在或为空', '仍然存在'] },
 };
 
-const DAEMONS: Readonly<Record<string, string>> = {
+export const DAEMON_NAMES: Readonly<Record<string, string>> = {
   zookeeper: 'ZooKeeper',
   journalnode: 'JournalNode',
   namenode: 'NameNode',
@@ -89,13 +102,21 @@ function linesOf(remark: Remark, view: RemarkView): readonly Line[] {
   const note = (text: Text): readonly Line[] => tagged({ en: 'Note: ', zh: '注意：' }, 'wait', text[language]);
   switch (remark.type) {
     case 'intro':
-      return [...prose(lesson.title, 'strong'), ...prose(lesson.intro), [], ...prose(WORDS.usage)];
+      return [
+        ...prose(lesson.title, 'strong'),
+        ...prose(lesson.intro),
+        [],
+        ...prose(lesson.start === 'broken' ? WORDS.repairUsage : WORDS.usage),
+      ];
     case 'task': {
       const { title, text, commands } = remark.step;
       const count = `${lesson.steps.indexOf(remark.step) + 1}/${lesson.steps.length}`;
       return [
         [],
-        ...prose({ en: `Step ${count}: ${title.en}`, zh: `第 ${count} 步：${title.zh}` }, 'strong'),
+        ...prose(
+          lesson.steps.length === 1 ? title : { en: `Step ${count}: ${title.en}`, zh: `第 ${count} 步：${title.zh}` },
+          'strong',
+        ),
         ...prose(text),
         ...commands.map(({ host, line }) => [
           span({ en: `  on ${host}:  `, zh: `  在 ${host} 上：` }[language], 'dim'),
@@ -105,8 +126,36 @@ function linesOf(remark: Remark, view: RemarkView): readonly Line[] {
     }
     case 'done':
       return tagged({ en: 'Done: ', zh: '完成：' }, 'good', remark.text[language]);
-    case 'hint':
-      return tagged({ en: 'Hint: ', zh: '提示：' }, 'mark', remark.text[language]);
+    case 'hint': {
+      const stage = remark.stage === undefined ? '' : ` ${remark.stage}`;
+      return tagged({ en: `Hint${stage}: `, zh: `提示${stage}：` }, 'mark', remark.text[language]);
+    }
+    case 'text':
+      return prose(remark.text);
+    case 'verbatim':
+      return remark.lines.map((line) => [span(`  ${printableLine(line)}`, 'mark')]);
+    case 'question': {
+      const { prompt, choices } = remark.question;
+      return [
+        ...tagged({ en: 'Question: ', zh: '问题：' }, 'strong', prompt[language]),
+        ...choices.flatMap((choice, index) =>
+          hanging([span(`  ${index + 1}. `, 'key')], marked(choice[language]), width),
+        ),
+        ...prose({
+          en: 'Type `answer` and the number, as in `answer 1`.',
+          zh: '输入 `answer` 和选项的编号，例如 `answer 1`。',
+        }),
+      ];
+    }
+    case 'verdict': {
+      const { text, tone } = verdictLabel(remark.question, remark.choice, language);
+      return hanging([], marked(text.replace(/^[✓✕] /, '')), width, tone);
+    }
+    case 'keptFiles':
+      return [
+        ...prose({ en: 'Your own files stay in:', zh: '你自己的文件保留在：' }),
+        ...linesOf({ type: 'verbatim', lines: [remark.dir] }, view),
+      ];
     case 'mistake':
       return note(remark.text);
     case 'configuration':
@@ -141,8 +190,10 @@ function linesOf(remark: Remark, view: RemarkView): readonly Line[] {
 
 function subjectText({ subject }: Condition, { plan, language }: RemarkView): string {
   const role = rolesOfPlan(plan).find(({ id }) => id === subject);
-  if (role === undefined) return DAEMONS[subject] ?? subject;
-  return { en: `${DAEMONS[role.kind]} on ${role.host}`, zh: `${role.host} 上的 ${DAEMONS[role.kind]}` }[language];
+  if (role === undefined) return DAEMON_NAMES[subject] ?? subject;
+  return { en: `${DAEMON_NAMES[role.kind]} on ${role.host}`, zh: `${role.host} 上的 ${DAEMON_NAMES[role.kind]}` }[
+    language
+  ];
 }
 
 function unmetText(condition: Condition, view: RemarkView): string {

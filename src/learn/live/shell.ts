@@ -10,16 +10,19 @@ import { envOf, type Lab } from '../../cluster/plan/plan.js';
 import { confinedLaunch } from '../../cluster/confinement/launch.js';
 import { shellEnvironment } from '../../cluster/process/environment.js';
 import { TASK_MARK } from '../../cluster/process/strays.js';
-import { hostHome, hostRoot } from '../../cluster/state/state-dir.js';
+import { hostHome } from '../../cluster/state/state-dir.js';
 import { packageRoot } from '../../config/package-root.js';
 import type { Typed } from './coach.js';
+import type { LessonLab } from './lesson-lab.js';
 
 const FIRST_HOST = 'm1';
-const REQUESTS = ['check', 'hint', 'task', 'restart', 'exit'] as const;
+const REQUESTS = ['check', 'hint', 'task', 'answer', 'verify', 'restart', 'exit'] as const;
 
 export interface Prompt {
   /** `exit` is a command that the shell has declined to run. */
   readonly request: (typeof REQUESTS)[number];
+  /** The word after `answer`. */
+  readonly argument: string;
   /** Absent after an empty line. */
   readonly typed: Typed | undefined;
   readonly columns: number;
@@ -29,8 +32,7 @@ export interface Prompt {
 
 /** Runs the shell on this process's terminal until it exits. Calls to `answer` do not overlap. */
 export async function runShell(
-  lab: Lab,
-  variables: Readonly<Record<string, string>>,
+  { lab, variables, workDir }: LessonLab,
   answer: (prompt: Prompt) => Promise<void>,
   signal: AbortSignal | undefined,
 ): Promise<void> {
@@ -41,7 +43,7 @@ export async function runShell(
   const launch = confinedLaunch(lab, ['bash', '--rcfile', rcFile, '-i'], env);
   const [file = '', ...args] = launch.argv;
   const bash = spawn(file, args, {
-    cwd: hostRoot(lab.dir, FIRST_HOST),
+    cwd: workDir,
     env: launch.env,
     stdio: ['inherit', 'inherit', 'inherit', 'pipe'],
     killSignal: 'SIGHUP',
@@ -54,13 +56,15 @@ export async function runShell(
   // The shell may exit before it reads an answer.
   for (const source of [channel, lines]) source.on('error', () => {});
   lines.on('line', (report) => {
-    const [id, word, columns, status, host = '', ...words] = report.split(' ');
+    const [id, asked = '', columns, status, host = '', ...words] = report.split(' ');
+    const [word, argument = ''] = asked.split('=');
     // On a blank host, the history has a redirection as lab/host/blank.bash has rewritten it.
     const line = words.join(' ').replace(/"\$\((?:hostfile|_halab_redirect read) (.+?)\)"/g, '$1');
     waiting.abort();
     waiting = new AbortController();
     const prompt: Prompt = {
       request: REQUESTS.find((each) => each === word) ?? 'check',
+      argument,
       typed: line === '' ? undefined : { host, line, failed: status !== '0' },
       columns: Number(columns) || 80,
       signal: waiting.signal,

@@ -14,7 +14,7 @@ export function localeLanguage(env: NodeJS.ProcessEnv): Language {
 }
 
 /** `name` is an id, a number in the course, or a file. */
-export const lessonNamed = (name: string): LessonInfo => findLesson(COURSE[Number(name) - 1] ?? name);
+export const lessonNamed = (name: string): LessonInfo => findLesson(COURSE[Number(name)] ?? name);
 
 /** The lesson that follows a bundled one in the course. A live lesson ends with `quit`, so none follows it. */
 export function lessonAfter(lesson: LessonInfo): LessonInfo | undefined {

@@ -11,7 +11,7 @@ import type { Lesson } from '../format/lesson.js';
 import type { Language, LessonInfo, WhatIfChoice } from '../types.js';
 import { renderFrame } from './frame.js';
 import { goTo, isAdvancing, update, type Input } from './model.js';
-import type { LessonProgress } from './progress.js';
+import { answersIn, type LessonProgress } from './progress.js';
 import { dwellMs, positionOf } from './slides.js';
 import { initialState, lessonTrack, slideOf, type PlayerState } from './state.js';
 import { WORDS } from './words.js';
@@ -50,14 +50,16 @@ function resumed(state: PlayerState, saved: LessonProgress | undefined): PlayerS
   const { length } = run.steps;
   const applies = saved !== undefined && (isBundled(run.lesson) ? saved.steps <= length : saved.steps === length);
   if (!applies || saved.step <= 1) return { ...state, message: span(words.firstHint, 'mark') };
-  return { ...goTo(state, positionOf(slides, saved.step - 1)), message: span(words.resumed, 'mark') };
+  const answers = Object.fromEntries(Object.entries(saved.answers ?? {}).map(([step, { choice }]) => [step, choice]));
+  return { ...goTo(state, positionOf(slides, saved.step - 1)), answers, message: span(words.resumed, 'mark') };
 }
 
-function progressOf({ track }: PlayerState): LessonProgress {
+function progressOf({ track, answers }: PlayerState): LessonProgress {
   const lesson = lessonTrack(track);
   const { kind, index } = slideOf(lesson);
   const completed = kind === 'ending';
-  return { completed, step: completed ? 0 : index + 1, steps: lesson.run.steps.length };
+  const { steps } = lesson.run;
+  return { completed, step: completed ? 0 : index + 1, steps: steps.length, ...answersIn(steps, answers) };
 }
 
 /** Resolves when the learner leaves. The terminal is restored in any case. */

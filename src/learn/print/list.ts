@@ -20,7 +20,7 @@ export function courseLines(lessons: readonly LessonInfo[], progress: Progress, 
     const { completed = false, step = 0, steps = 0 } = progress.get(id) ?? {};
     const mark = completed ? span('✓', 'good') : span(step > 1 ? '▶' : ' ', 'wait');
     const note = completed ? words.completed : step > 1 ? words.step(step, steps) : kind === 'live' ? words.live : '';
-    const bullet = [mark, cell(`${index + 1}  `, 5, 'dim', 'right'), cell(id, idWidth, 'mark')];
+    const bullet = [mark, cell(`${index}  `, 5, 'dim', 'right'), cell(id, idWidth, 'mark')];
     return hanging(bullet, note === '' ? title[language] : `${title[language]} (${note})`, width);
   });
   const open = lessons.filter(({ id }) => !progress.get(id)?.completed);

@@ -2,14 +2,15 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
+import { orElse } from '../../base/or-else.js';
 import { shellWord } from '../../base/shell-word.js';
 import { openFinished } from '../../cluster/by-hand-lab.js';
 import { bringDown } from '../../cluster/down.js';
 import { type Lab, openLab } from '../../cluster/lab.js';
-import { confCopyDir, hostPath } from '../../cluster/state/state-dir.js';
-import { replaceFile } from '../../cluster/state/state-file.js';
+import { confCopyDir, hostPath, unsolvedFile } from '../../cluster/state/state-dir.js';
+import { readStateFile, replaceFile, writeStateFile } from '../../cluster/state/state-file.js';
+import { versionField } from '../../cluster/state/storage-files.js';
 import { bringUp } from '../../cluster/up.js';
-import { orElse } from '../../base/or-else.js';
 import { HOSTS } from '../live/lesson.js';
 import type { Mistaken } from '../mistakes/rule.js';
 import { myidOf, type Values, ZOO } from '../mistakes/procedure.js';
@@ -21,6 +22,19 @@ export const confFile = ({ dir }: Lab, host: string, file: string): string =>
   join(confCopyDir({ dir, host, kind: file === ZOO ? 'zookeeper' : 'hadoop' }), file);
 
 export const reopened = ({ dir, env }: Lab): Lab => openLab({ dir, name: undefined, env });
+
+const VERSION = 1;
+
+function clusterIdOf({ dir }: Lab, { base, nameservice }: Values, kind: Storing, host: string): string | undefined {
+  const storage = hostPath(dir, host, base, kind === 'namenode' ? 'name' : `journal/${nameservice}`);
+  return orElse(() => versionField(storage, 'clusterID'), undefined);
+}
+
+type Storing = 'namenode' | 'journalnode';
+
+/** Whether a daemon's directory still belongs to the cluster that had the files. */
+export const hasOriginalStorage = (lab: Lab, values: Values, kind: Storing, host: string): boolean =>
+  clusterIdOf(lab, values, kind, host) === readStateFile(unsolvedFile(lab.dir), VERSION)?.clusterId;
 
 async function mustRun(lab: Lab, host: string, line: string): Promise<void> {
   const { hasPassed, err } = await runOn(lab, host, line);
@@ -75,4 +89,8 @@ export async function buildBroken(blank: Lab, exercise: Exercise, signal: AbortS
     }
     await makeMistake(lab, values, mistake);
   }
+  writeStateFile(unsolvedFile(lab.dir), {
+    version: VERSION,
+    clusterId: clusterIdOf(lab, values, 'namenode', values.first),
+  });
 }

@@ -43,7 +43,8 @@ function drawMistakes(correct: Procedure, random: Choices): readonly Mistaken[] 
   const byPlace = new Map<string | undefined, Mistaken>();
   while (byPlace.size < count) {
     const mistake = random.pick(RULES)(correct, random);
-    if (hasSymptom(mistake, correct)) byPlace.getOrInsert(mistake.truth.file ?? mistake.truth.step, mistake);
+    const place = mistake.truth.file ?? mistake.truth.step;
+    if (hasSymptom(mistake, correct) && !byPlace.has(place)) byPlace.set(place, mistake);
   }
   return [...byPlace.values()];
 }

@@ -21,7 +21,7 @@ import { readScriptPid, removeRolePids } from '../../cluster/process/role-pid-fi
 import { withStoredReleases } from '../../cluster/lab.js';
 import { rolesOfPlan, type PlannedRole } from '../../cluster/plan/plan.js';
 import { lastError } from '../../cluster/process/ready.js';
-import { logFile, pidFile } from '../../cluster/state/state-dir.js';
+import { isUnsolved, logFile, pidFile } from '../../cluster/state/state-dir.js';
 import { LineTail } from '../../host/live/line-tail.js';
 import { userName } from '../../cluster/plan/surroundings.js';
 import { roleContext } from '../shared/role-context.js';
@@ -194,7 +194,7 @@ export async function start(daemon: Daemon): Promise<Spoken> {
   });
   // The error's own remedy is meant for a cluster in production.
   const reason = daemon.place?.here.lab.plan.byHand
-    ? `${why.split('\n')[0]}\n  For the repair, type: halab check`
+    ? `${why.split('\n')[0]}${isUnsolved(daemon.place.here.lab.dir) ? '' : '\n  For the repair, type: halab check'}`
     : why;
   return {
     code: 1,

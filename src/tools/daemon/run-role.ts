@@ -11,6 +11,7 @@ import { belowRoot } from '../../base/below-root.js';
 import { LabError, exitCodeOf } from '../../base/errors.js';
 import { withJavaException } from '../../base/java-exception.js';
 import { isWildcard } from '../../base/host-port.js';
+import { showsOnlySymptoms } from '../../base/symptoms.js';
 import { passGate, type GateWord } from '../../cluster/process/gate.js';
 import { refuseUnsupported } from '../../config/hadoop/keys-refused.js';
 import type { LoadedConfiguration } from '../../config/hadoop/load.js';
@@ -278,7 +279,7 @@ export function zooFileFromEnv(env: NodeJS.ProcessEnv = process.env): string {
 }
 
 function warn(host: LiveHost, warnings: readonly string[]): void {
-  for (const warning of warnings) host.log.warn(warning);
+  if (!showsOnlySymptoms()) for (const warning of warnings) host.log.warn(warning);
 }
 
 /**

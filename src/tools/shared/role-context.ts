@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { hasCode, LabError } from '../../base/errors.js';
+import { showOnlySymptoms } from '../../base/symptoms.js';
 import type { ScriptPolicy } from '../../base/user-script.js';
 import { labCredentials } from '../../cluster/kerberos/token-process.js';
 import { KERBEROS_SETTINGS } from '../../cluster/plan/kerberos.js';
@@ -17,7 +18,7 @@ import { labExec, machineExec } from '../../cluster/sandbox/lab-exec.js';
 import { hostSetup } from '../../config/package-root.js';
 import { labGuard } from '../../cluster/state/other-users.js';
 import { processScripts } from '../../cluster/state/script-choice.js';
-import { isByHand, isKerberized, logFile, stateDir } from '../../cluster/state/state-dir.js';
+import { isByHand, isKerberized, isUnsolved, logFile, stateDir } from '../../cluster/state/state-dir.js';
 import { clientUser, surroundings, userName } from '../../cluster/plan/surroundings.js';
 import { isProfile, type Profile } from '../../config/profile.js';
 import { createLiveHost, LOG_LEVELS, type LiveHost, type LogLevel } from '../../host/live/index.js';
@@ -77,6 +78,7 @@ export function roleContext(invocation: Invocation = {}): RoleContext {
   const { env = process.env, command, commandLine = {} } = invocation;
   const set = (name: string): string | undefined =>
     env[name] === undefined || env[name] === '' ? undefined : env[name];
+  if (isUnsolved(set('HALAB_DIR'))) showOnlySymptoms();
   const profile = set('HALAB_PROFILE') ?? 'production';
   if (!isProfile(profile))
     throw new LabError('USAGE', `HALAB_PROFILE=${profile} is not a profile`, {
