@@ -1,5 +1,5 @@
 /** Builds an exercise's cluster on blank hosts, stores files in it, stops it, and makes the mistakes. */
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
 import { orElse } from '../../base/or-else.js';
@@ -7,7 +7,7 @@ import { shellWord } from '../../base/shell-word.js';
 import { openFinished } from '../../cluster/by-hand-lab.js';
 import { bringDown } from '../../cluster/down.js';
 import { type Lab, openLab } from '../../cluster/lab.js';
-import { confCopyDir, hostPath, unsolvedFile } from '../../cluster/state/state-dir.js';
+import { CONF_KINDS, confCopyDir, hostHome, hostPath, unsolvedFile } from '../../cluster/state/state-dir.js';
 import { readStateFile, replaceFile, writeStateFile } from '../../cluster/state/state-file.js';
 import { versionField } from '../../cluster/state/storage-files.js';
 import { bringUp } from '../../cluster/up.js';
@@ -70,6 +70,9 @@ export async function buildBroken(blank: Lab, exercise: Exercise, signal: AbortS
     Object.keys(files).map((file) => [file, orElse(() => readFileSync(confFile(blank, HOSTS[0], file)), undefined)]),
   );
   for (const host of HOSTS) {
+    // A blank host learns these names when they are first used for the configuration, but the logs come first here.
+    for (const kind of CONF_KINDS)
+      symlinkSync(join(hostHome(blank.dir, host), kind), hostPath(blank.dir, host, '/opt', kind));
     for (const [file, text] of Object.entries(files)) replaceFile(confFile(blank, host, file), text);
     mkdirSync(hostPath(blank.dir, host, values.dataDir), { recursive: true });
     replaceFile(hostPath(blank.dir, host, values.dataDir, 'myid'), `${myidOf(host)}\n`);

@@ -1,8 +1,7 @@
 /** Observes an exercise's cluster: which daemons work, what they logged, and whether clients get the files. */
-import { readlinkSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { orElse } from '../../base/or-else.js';
 import type { Lab } from '../../cluster/plan/plan.js';
 import { probeLab } from '../../cluster/probe.js';
 import { hostLogFile } from '../../cluster/process/installations.js';
@@ -74,14 +73,10 @@ const RECORD_LINES = 4;
 export function lastRunOf(lab: Lab, { kind, host }: Daemon): LastRun {
   const named = hostLogFile(lab, { id: kind, kind, host, ports: [] });
   // A role's id follows the files, so only the log's name tells which one was started last.
-  const id = basename(
-    orElse(() => readlinkSync(named), kind),
-    '.log',
-  );
-  const launch = readEventFile(lab.dir, 'lab').findLast(
-    (event) => event.type === 'RoleLaunched' && event.target === id,
-  );
-  const startedMs = launch?.wallMs ?? 0;
+  const inodeOf = (path: string): number | undefined => statSync(path, { throwIfNoEntry: false })?.ino;
+  const launches = readEventFile(lab.dir, 'lab').filter((event) => event.type === 'RoleLaunched');
+  const { target: id = kind, wallMs: startedMs = 0 } =
+    launches.findLast(({ target }) => inodeOf(logFile(lab.dir, target)) === inodeOf(named)) ?? {};
   const lines = new LogTail(id, logFile(lab.dir, id), LOG_LINES).read().filter(({ wallMs }) => wallMs >= startedMs);
   const last = (level: LogLine['level']): number =>
     lines.findLastIndex((line) => line.level === level && !line.continued && !line.text.includes('RECEIVED SIGNAL'));
@@ -94,6 +89,8 @@ export function lastRunOf(lab: Lab, { kind, host }: Daemon): LastRun {
 
 export const readLine = ({ data }: Exercise): string => `hdfs dfs -cat ${Object.keys(data).join(' ')}`;
 
+const isApaches = (line: string): boolean => line !== '' && !line.startsWith('halab: ');
+
 export interface FailedRead {
   readonly host: string;
   readonly complaint: readonly string[];
@@ -104,7 +101,7 @@ export async function failedReads(lab: Lab, exercise: Exercise): Promise<readonl
   const expected = Object.values(exercise.data).join('');
   const reads = HOSTS.map(async (host): Promise<readonly FailedRead[]> => {
     const { out, err } = await runOn(reopened(lab), host, readLine(exercise));
-    return out === expected ? [] : [{ host, complaint: err.split('\n').filter(Boolean).slice(0, 1) }];
+    return out === expected ? [] : [{ host, complaint: err.split('\n').filter(isApaches).slice(0, 1) }];
   });
   return (await Promise.all(reads)).flat();
 }
