@@ -168,8 +168,8 @@ steps:
     text:
       en: >-
         The dashboard shows every daemon, and below them the phases of the last failover, with the time that each took.
-        Note their order. Press `?` for the terms on the screen, and `q` to return here.
-      zh: 仪表盘会显示所有进程，下方是上一次故障转移的各个阶段和各自的耗时。请留意它们的顺序。按 `?` 查看屏幕上的术语，按 `q` 回到这里。
+        Note their order. The NameNode that was started again waits in safe mode for 30 seconds, and cannot take over meanwhile. Press `?` for the terms on the screen, and `q` to return here.
+      zh: 仪表盘会显示所有进程，下方是上一次故障转移的各个阶段和各自的耗时。请留意它们的顺序。刚重新启动的 NameNode 会在安全模式中等待 30 秒，其间还不能接管。按 `?` 查看屏幕上的术语，按 `q` 回到这里。
     commands:
       - m1: halab dash
     typed: halab dash

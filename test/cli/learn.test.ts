@@ -22,14 +22,14 @@ beforeEach(() => {
 afterAll(() => vi.unstubAllEnvs());
 
 test('the list shows the course in order with its progress, which is not a lab', async () => {
-  expect((await halab('learn')).out).toContain('Start with: halab learn znodes');
+  expect((await halab('learn')).out).toMatch(/ 0 {2}failover .*\n +1 {2}znodes .*Start with: halab learn failover/s);
   saveProgress(env, 'znodes', { ...begun, completed: true });
   saveProgress(env, 'znodes', begun);
   saveProgress(env, 'quorum', begun);
   expect((await halab('learn', '--lang', 'zh')).out).toMatch(/已完成 1 课.*halab learn quorum --lang zh/);
   const listed = JSON.parse((await halab('learn', '--json')).out);
   expect(listed.map(({ id }) => id)).toEqual(COURSE);
-  expect(listed[5]).toMatchObject({ id: 'quorum', completed: false, step: 4 });
+  expect(listed[6]).toMatchObject({ id: 'quorum', completed: false, step: 4 });
   expect(JSON.parse((await halab('list', '--json')).out)).toEqual([]);
 });
 
@@ -102,6 +102,33 @@ test('check names the file and the line, and --html does not overwrite a lesson'
   expect(JSON.parse(out)).toMatchObject([{ ok: false, problems: [{ file, line: 1 }] }]);
   expect((await halab('learn', '--html', file)).code).toBe(2);
   expect(readFileSync(file, 'utf8')).toBe(text);
+});
+
+test('--html overwrites only a page', async () => {
+  const file = join(home, 'notes.txt');
+  writeFileSync(file, 'mine');
+  expect(await halab('learn', 'failover', '--html', file)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('only an .html'),
+  });
+  expect(readFileSync(file, 'utf8')).toBe('mine');
+});
+
+test.each([
+  [['--seed', '7'], 'halab learn repair --seed 7'],
+  [['znodes', '--seed', '7'], 'halab learn repair --seed 7'],
+  [['repair', '--seed', '7'], 'needs a terminal'],
+  [['repair', '--seed', '7', '--print'], 'cannot be used with'],
+  [['repair', '--seed', ' '], 'is empty'],
+  [['--student', 'a'], 'Add --hand-in'],
+  [['--csv', 'a.csv'], 'Add --mark'],
+  [['--hand-in', '-'], 'Add --student'],
+  [['--hand-in', '-', '--student', 'a', 'b'], 'in quotes'],
+  [['--hand-in', '-', '--student', 'a\nb'], 'one line'],
+  [['--hand-in', '-', '--student', 'a'], 'nothing to hand in'],
+  [['--mark', '/no/such/directory'], 'Specify the directory'],
+])('learn %j is refused', async (words, advice) => {
+  expect(await halab('learn', ...words)).toEqual({ code: 2, out: '', err: expect.stringContaining(advice) });
 });
 
 test('completion offers lessons, check and files', () => {

@@ -39,7 +39,7 @@ const IN_TABLE = {
     await prints(/course\.html/)(command);
     expect(readFileSync(join(clone, 'course.html'), 'utf8')).toMatch(/playground/i);
   },
-  'halab learn znodes': shows(/znode/),
+  'halab learn failover': shows(/haadmin -getAllServiceState/),
   'halab dash --sim': shows(/ACTIVE/),
   'halab drill run zombie-wakes --sim': prints(/^PASSED/m),
   [`halab up ${PROJECT} --name compose && halab shell --name compose -- ${PROJECT}/test-failover.sh`]: (command) =>

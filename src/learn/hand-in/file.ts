@@ -6,7 +6,7 @@ import { orElse } from '../../base/or-else.js';
 import { refuseNewerFormat } from '../../base/stored-format.js';
 import { readInputFile } from '../../config/input-file.js';
 import { textIn } from '../../config/text-file.js';
-import { type Attempt, isValid, type LessonProgress, type Progress } from '../player/progress.js';
+import { type Attempt, isAttempt, isProgress, type LessonProgress, type Progress } from '../player/progress.js';
 
 export const FORMAT = 'halab-hand-in';
 const VERSION = 1;
@@ -54,16 +54,11 @@ const checksumOf = (content: object): string => hash('sha256', JSON.stringify(co
 export const handInText = (handIn: HandIn): string =>
   `${JSON.stringify({ ...handIn, checksum: checksumOf(handIn) }, null, 2)}\n`;
 
-function isWhole({ student, writtenAt, lessons, repair }: HandIn): boolean {
-  const attempts = repair === undefined ? [] : [repair];
-  const texts = [student, writtenAt, ...lessons.map(({ lesson }) => lesson), ...attempts.map(({ begunAt }) => begunAt)];
-  return (
-    texts.every((text) => typeof text === 'string') &&
-    [...lessons, { completed: false, step: 0, steps: 0, attempts }].every((each) => isValid(['', each])) &&
-    (repair?.hints ?? []).every(({ stage }) => Number.isInteger(stage)) &&
-    (repair?.solution?.failovers.every(({ outageMs }) => Number.isFinite(outageMs)) ?? true)
-  );
-}
+const isWhole = ({ student, writtenAt, lessons, repair }: HandIn): boolean =>
+  [student, writtenAt].every((text) => typeof text === 'string') &&
+  Array.isArray(lessons) &&
+  lessons.every((each) => isProgress(each) && typeof (each as HandIn['lessons'][number]).lesson === 'string') &&
+  (repair === undefined || isAttempt(repair));
 
 /** Throws LabError if the file is unreadable, damaged, of a newer release, or no hand-in. */
 export function readHandIn(file: string): HandIn {
@@ -75,6 +70,6 @@ export function readHandIn(file: string): HandIn {
     throw bad(text === '' ? 'empty' : text.includes(FORMAT) ? 'cut short or not JSON' : 'not a hand-in file');
   refuseNewerFormat(file, content.version, VERSION);
   if (checksum !== checksumOf(content)) throw bad('changed after halab wrote it');
-  if (!orElse(() => isWhole(content), false)) throw bad('a field is missing or invalid');
+  if (!isWhole(content)) throw bad('a field is missing or invalid');
   return content;
 }

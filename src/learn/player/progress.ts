@@ -72,17 +72,29 @@ export function lessonLabDir(env: NodeJS.ProcessEnv, key: string): string {
   return join(stateHome(env), '.learn', name);
 }
 
-export function isValid(entry: [string, unknown]): entry is [string, LessonProgress] {
-  const { completed, step, steps, answers = {}, attempts = [] } = (entry[1] ?? {}) as Partial<LessonProgress>;
+const isListOf = <T>(list: readonly T[] | undefined, isItem: (item: T | undefined) => boolean): boolean =>
+  Array.isArray(list) && list.every(isItem);
+
+export function isAttempt(value: unknown): value is Attempt {
+  const { seed, hints, solution } = (value ?? {}) as Partial<Attempt>;
+  return (
+    typeof seed === 'string' &&
+    isListOf(hints, (hint) => Number.isInteger(hint?.stage)) &&
+    (solution === undefined || isListOf(solution?.failovers, (failover) => Number.isFinite(failover?.outageMs)))
+  );
+}
+
+export function isProgress(value: unknown): value is LessonProgress {
+  const { completed, step, steps, answers, attempts = [] } = (value ?? {}) as Partial<LessonProgress>;
   return (
     typeof completed === 'boolean' &&
     [step, steps].every(Number.isInteger) &&
-    answers !== null &&
-    Object.values(answers).every((answer) => Number.isInteger(answer?.choice)) &&
-    Array.isArray(attempts) &&
-    attempts.every((attempt) => typeof attempt?.seed === 'string' && Array.isArray(attempt.hints))
+    isListOf(Object.values(answers ?? {}), (answer) => Number.isInteger(answer?.choice)) &&
+    isListOf(attempts, isAttempt)
   );
 }
+
+const isValid = (entry: [string, unknown]): entry is [string, LessonProgress] => isProgress(entry[1]);
 
 const read = (file: string): Map<string, LessonProgress> =>
   new Map(Object.entries(readStateFile(file, VERSION)?.lessons ?? {}).filter(isValid));

@@ -5,6 +5,7 @@ import { PLAY_NAMES } from '../../../src/campaign/recipes/plays.js';
 import { runLesson } from '../../../src/learn/engine/run.js';
 import { findLesson, lessonSource } from '../../../src/learn/format/catalogue.js';
 import { COURSE } from '../../../src/learn/format/course.js';
+import { lessonNamed } from '../../../src/learn/player/course.js';
 import { bundled, SIMULATED } from './lesson-fixture.js';
 
 const HAN = /\p{Script=Han}/u;
@@ -48,7 +49,8 @@ test('the released lessons keep their numbers, and have at least the steps that 
     fencing: 15,
     epochs: 14,
   };
-  expect(COURSE.slice(0, 15)).toEqual([...Object.keys(released), 'build-it']);
+  const numbered = [...Object.keys(released), 'build-it', 'zab', 'election-rounds'];
+  expect(numbered.map((_, index) => lessonNamed(`${index + 1}`).id)).toEqual(numbered);
   for (const [id, steps] of Object.entries(released))
     expect(lengths.get(id) ?? (await runLesson(await bundled(id))).steps.length, id).toBeGreaterThanOrEqual(steps);
 });

@@ -1,72 +1,18 @@
 /** Plays build-it in an 80x24 terminal, on real processes, with its own commands and the usual mistakes. */
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { strayProcesses } from '../../../src/cluster/process/strays.js';
 import { drillDir, hostPath } from '../../../src/cluster/state/state-dir.js';
 import { findLesson } from '../../../src/learn/format/catalogue.js';
 import { readLiveLesson } from '../../../src/learn/live/format.js';
-import { lessonLabDir, readProgress } from '../../../src/learn/player/progress.js';
-import { root } from '../../cluster/lab-fixture.js';
-import { Tmux } from '../../tmux.js';
+import { lessonTerminal, unwrapped, WAIT } from './terminal.js';
 
 const lesson = readLiveLesson(findLesson('build-it').file);
 const mistakes = lesson.steps.flatMap((step) => step.mistakes);
-const WAIT = { timeout: 120_000, interval: 100 };
-
-/** Removes what the layout adds. */
-const unwrapped = (text) => text.replace(/[\s|`]/g, '');
-
 const FILES = lesson.steps.findIndex(({ goal }) => goal[0].predicate !== 'configured');
 
-/** A user's home with a terminal. */
-async function terminal(...more) {
-  const home = mkdtempSync(join(tmpdir(), 'halab-test- '));
-  const tmux = new Tmux(home);
-  const state = { XDG_STATE_HOME: join(home, 'state') };
-  const dir = lessonLabDir(state, 'build-it');
-  await tmux.start();
-  // A killed lesson takes the pane's other programs with it.
-  await tmux.run('set-option', '-g', 'remain-on-exit', 'on');
-  onTestFinished(async () => {
-    await tmux.end();
-    await vi.waitUntil(() => strayProcesses(dir).length === 0, WAIT);
-    rmSync(home, { recursive: true, maxRetries: 10 });
-  }, WAIT.timeout);
-  // HALAB_DIR is set as if the lesson were started from another lab's shell.
-  const variables = [`HOME=${home}`, `TMPDIR=${home}`, `XDG_STATE_HOME=${home}/state`, `HALAB_DIR=${home}/other`];
-  variables.push(...more);
-  const history = () => tmux.screen('-S', '-');
-  let typed = 0;
-  const prompt = () => expect.poll(async () => (await history()).match(/@m\d\][#$]/g)?.length, WAIT).toBe(typed + 1);
-  return {
-    home,
-    tmux,
-    dir,
-    progress: () => readProgress(state).get('build-it'),
-    async open(language) {
-      await tmux.run('clear-history');
-      await tmux.open([join(root, 'lab/bin/halab'), 'learn', 'build-it', '--lang', language], variables);
-      typed = 0;
-      await prompt();
-    },
-    /** Types each line and waits for the next prompt. */
-    async type(...lines) {
-      for (const line of lines) {
-        await tmux.press(line, 'Enter');
-        typed++;
-        await prompt();
-      }
-    },
-    async quit() {
-      await tmux.press('quit', 'Enter');
-      await tmux.shows('exit code 0');
-      expect(strayProcesses(dir)).toEqual([]);
-    },
-    shown: async () => unwrapped(await history()),
-  };
-}
+const terminal = (...variables) => lessonTerminal('build-it', variables);
 
 /** What a learner writes with the editor of each step. The directories are not those of the examples. */
 const upTo = (marker) =>

@@ -132,3 +132,32 @@ test.each([
   const { problems } = await checkLesson(join(directory, 'own.yaml'));
   expect(problems).toMatchObject([{ line, message: expect.stringContaining(words) }]);
 });
+
+test('a question is asked once its step is done, and any answer completes the step', () => {
+  const failover = readLiveLesson(findLesson('failover').file);
+  const coach = new Coach(failover);
+  const facts = new Set(coach.expected('running').map((id) => `${id} running`));
+  const types = (remarks) => remarks.map(({ type }) => type);
+  const typed = (line, failed) => types(coach.update(facts, { host: 'm2', line, failed }));
+  expect(types(coach.answer('2'))).toEqual(['noQuestion']);
+  expect(typed('hdfs haadmin -getServiceState nn9', true)).toEqual(['failed']);
+  expect(typed('hdfs haadmin -getAllServiceState', false)).toEqual(['question']);
+  expect(typed('hdfs haadmin -getAllServiceState', false)).toEqual([]);
+  for (const word of ['', '0', '4', 'two']) expect(types(coach.answer(word))).toEqual(['question']);
+  expect(types(coach.answer('３'))).toEqual(['verdict', 'done', 'task']);
+  expect([coach.completed, coach.answers]).toEqual([1, { 0: 2 }]);
+  facts.delete('jn3 running');
+  expect(typed('jps', false)).toEqual(['stopped']);
+});
+
+test.each([
+  ['failover', '    goal: [/hello.txt written]\n', '', 'step 2 has nothing to check'],
+  ['failover', 'start: running', 'start: running\nconfigured: false', 'exclude each other'],
+  ['repair', '    hint:', '    goal: [nn1 active]\n    hint:', 'only describes the task'],
+])('a copy of %s with %j changed to %j is refused', async (id, right, wrong, message) => {
+  const dir = mkdtempSync(join(tmpdir(), 'halab-test-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  writeFileSync(join(dir, 'own.yaml'), readFileSync(findLesson(id).file, 'utf8').replace(right, wrong));
+  const { problems } = await checkLesson(join(dir, 'own.yaml'));
+  expect(problems).toMatchObject([{ message: expect.stringContaining(message) }]);
+});

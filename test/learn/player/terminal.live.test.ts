@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { findLesson } from '../../../src/learn/format/catalogue.js';
-import { saveProgress } from '../../../src/learn/player/progress.js';
+import { readProgress, saveProgress } from '../../../src/learn/player/progress.js';
 import { Tmux } from '../../tmux.js';
 
 vi.setConfig({ testTimeout: 180_000 });
@@ -49,6 +49,23 @@ test('a position that was saved before a lesson grew still applies', async () =>
   saveProgress({ XDG_STATE_HOME: home }, 'znodes', { completed: false, step: 9, steps: 16 });
   await open(['znodes']);
   await tmux.shows(/step 9\/18[\s\S]*Resumed[\s\S]*c2 sends the same request/);
+});
+
+test('the first answer is saved, and counts after the lesson is reopened', async () => {
+  const answers = () => Object.values(readProgress({ XDG_STATE_HOME: home }).get('quorum')?.answers ?? {});
+  await open(['quorum']);
+  await tmux.shows(/step 1\//);
+  await tmux.press('space', '+', '+', '+');
+  await tmux.shows('Predict');
+  await tmux.press('1');
+  await expect.poll(answers).toMatchObject([{ choice: 0 }]);
+  const [{ isRight }] = answers();
+  await tmux.press('q');
+  await tmux.shows('exit code 0');
+  await open(['quorum']);
+  await tmux.shows('Resumed');
+  await tmux.press(']');
+  await tmux.shows(`Correct predictions: ${Number(isRight)} of`);
 });
 
 test('a Chinese locale selects Chinese, and the screen follows a resize', async () => {
