@@ -25,7 +25,7 @@ const DETOURS = {
 };
 
 test.for(isExtended ? ['en', 'zh'] : ['en'])('failover plays to its end in %s', LONG, async (language) => {
-  const { open, type, quit, shown, progress, tmux, dir } = await lessonTerminal('failover');
+  const { open, type, press, quit, shown, progress, tmux, dir } = await lessonTerminal('failover');
   const words = (text) => unwrapped(text[language]);
   await open(language);
   for (const [index, step] of lesson.steps.entries()) {
@@ -49,9 +49,7 @@ test.for(isExtended ? ['en', 'zh'] : ['en'])('failover plays to its end in %s', 
       } else if (line === 'halab dash') {
         await tmux.press(line, 'Enter');
         await tmux.shows(/elect .* fence /);
-        await tmux.press('q');
-        await tmux.shows('answer 1');
-        await type('');
+        await press('q');
       } else await type(line);
     }
     if (step.question !== undefined) {

@@ -33,6 +33,12 @@ export async function lessonTerminal(id, more = [], suffix = '') {
   const history = () => tmux.screen('-S', '-');
   let typed = 0;
   const prompt = () => expect.poll(async () => (await history()).match(/@m\d\][#$]/g)?.length, WAIT).toBe(typed + 1);
+  /** Presses keys that lead to the next prompt. */
+  const press = async (...keys) => {
+    await tmux.press(...keys);
+    typed++;
+    await prompt();
+  };
   return {
     home,
     tmux,
@@ -46,12 +52,9 @@ export async function lessonTerminal(id, more = [], suffix = '') {
     },
     /** Types each line and waits for the next prompt. */
     async type(...lines) {
-      for (const line of lines) {
-        await tmux.press(line, 'Enter');
-        typed++;
-        await prompt();
-      }
+      for (const line of lines) await press(line, 'Enter');
     },
+    press,
     async quit() {
       await tmux.press('quit', 'Enter');
       await tmux.shows('exit code 0');
