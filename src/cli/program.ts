@@ -70,7 +70,7 @@ export function programFor(name: string | undefined, dispatch: Dispatch): HalabC
     add(halab);
     const command = halab.commands.find((each) => each.name() === name);
     if (command === undefined) continue;
-    configureHelp(command);
+    configureHelp(command, 'first page');
     return halab;
   }
   return program(dispatch);
@@ -89,6 +89,6 @@ export function program(dispatch: Dispatch = async () => {}): HalabCommand {
   addClientCommands(halab);
   addSimulationCommands(halab);
   addSetupCommands(halab);
-  configureHelp(halab);
+  configureHelp(halab, 'first page');
   return halab;
 }

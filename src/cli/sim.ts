@@ -7,6 +7,7 @@ import { checkOptionLimit } from '../base/limits.js';
 import { reportRejection, runCampaign, runTimed, type TimedResult } from '../campaign/many.js';
 import { SCENARIO_NAMES } from '../campaign/scenario.js';
 import { SHARD_FORMAT, Tally, type CampaignLine } from '../campaign/summary.js';
+import { configureHelp } from '../commands/help.js';
 import { progressLine } from './progress-line.js';
 import { mergeCommand } from './sim/merge.js';
 import { contradiction, simOptions, withAliases, type SimOptions } from './sim/options.js';
@@ -21,6 +22,8 @@ const SHRINK_LIMITS = { runs: 300, ms: 120_000 };
 export async function simCommand(args: readonly string[]): Promise<number> {
   if (args[0] === 'merge') return mergeCommand(args.slice(1));
   const command = simOptions();
+  // `halab help --all sim` passes both options on.
+  configureHelp(command, args.includes('--all') ? 'all' : 'first page');
   try {
     command.parse([...args], { from: 'user' });
   } catch (error) {

@@ -8,6 +8,7 @@
  *       .description('Show a recorded run: ...')          // the text of `halab show --help`
  *       .argument('[runs...]', 'Run ids')
  *       .option('--html <file>', 'Write an HTML report')
+ *       .commonOptions('--html')                          // those on the first page of a long help
  *       .completes({ runs: 'run' })                       // by argument name or long option: { '--replay': 'run' }
  *       .example('halab show latest', 'Show the newest run') // a test parses every example
  *       .jsonOption()
@@ -90,6 +91,8 @@ export class HalabCommand extends Command {
   readonly notes: string[] = [];
   /** The subcommands that its help lists without `--all`. Empty if it always lists all of them. */
   readonly commonCommands: string[] = [];
+  /** The long flags on the first page of its help. If there are none, that page has the first options that fit. */
+  readonly commonFlags: string[] = [];
   /** Keyed by argument name or long option. */
   readonly valueSources = new Map<string, readonly ValueSource[]>();
   readonly #perform: Perform;
@@ -140,6 +143,11 @@ export class HalabCommand extends Command {
 
   common(...names: readonly string[]): this {
     this.commonCommands.push(...names);
+    return this;
+  }
+
+  commonOptions(...flags: readonly string[]): this {
+    this.commonFlags.push(...flags);
     return this;
   }
 

@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { completion } from '../../src/cli/completion/complete.js';
 import { splitLine } from '../../src/base/split-line.js';
 import { GROUPS, type HalabCommand } from '../../src/commands/command.js';
-import { commandPath } from '../../src/commands/help.js';
+import { commandPath, configureHelp } from '../../src/commands/help.js';
 import { program } from '../../src/cli/program.js';
 import { simOptions } from '../../src/cli/sim/options.js';
 import { halab } from '../tools/said.js';
@@ -60,6 +60,21 @@ describe.each(commands.map((command) => [commandPath(command), command] as const
     expect(help.out.split('\n').filter((line) => line.length > 80)).toEqual([]);
   });
 
+  test('its first page fits 24 lines with the prompt, and `help --all` has what that leaves out', async () => {
+    const [first, all] = [await halab('help', ...wordsOf(command)), await halab('help', '--all', ...wordsOf(command))];
+    const { options, commonFlags, examples } = (path === 'halab sim' ? simOptions() : command) as HalabCommand;
+    const lacking = (out: string): string[] =>
+      options.flatMap(({ flags, long }) => (out.includes(`\n  ${flags} `) ? [] : String(long)));
+    expect(first.out.split('\n').length).toBeLessThanOrEqual(24);
+    expect(options.map(({ long }) => long)).toEqual(expect.arrayContaining(commonFlags));
+    expect(lacking(first.out).filter((flag) => commonFlags.includes(flag))).toEqual([]);
+    if (first.out !== all.out)
+      expect(first.out).toContain(`\`${['halab help --all', ...wordsOf(command)].join(' ')}\``);
+    expect(lacking(all.out)).toEqual([]);
+    for (const { line } of examples) expect(all.out).toContain(line);
+    expect(all.out.split('\n').filter((line) => line.length > 80)).toEqual([]);
+  });
+
   test('describes each argument and option, beginning with a capital letter', () => {
     const described = [command, ...command.options, ...(path === 'halab sim' ? [] : command.registeredArguments)];
     const texts = described.map((each) => (each === command ? command.description() : each.description));
@@ -73,6 +88,21 @@ test('the overview fits a terminal of 24 lines with the prompt, and lists comman
   expect(out.match(/^ {2}(?!halab)\S+/gm).map((name) => name.trim())).toEqual(program().commonCommands);
   expect(out).toContain('`halab help --all`');
   expect((await halab()).err).toBe(out);
+});
+
+test('a long help without common options begins with the first options that fit', () => {
+  const command = program().command('long').description('Do it').example('halab long', 'An example');
+  for (let index = 0; index < 30; index++) command.option(`--option-${index}`, 'An option');
+  configureHelp(command, 'first page');
+  const lines = command.helpInformation().trimEnd().split('\n');
+  expect(lines).toHaveLength(23);
+  expect(lines.slice(3, 5)).toEqual(['Common options:', '  --option-0   An option']);
+  expect(lines.slice(-3)).toEqual(['  halab long', '', 'Run `halab help --all long` for all 30 options.']);
+});
+
+test('completion offers the options that the first page leaves out', async () => {
+  expect((await halab('up', '--help')).out).not.toContain('--rpc-ports');
+  expect(completion(['up', '--'], { dir, env }).candidates.map(({ word }) => word)).toContain('--rpc-ports');
 });
 
 test('`version` prints what --version prints', async () => {

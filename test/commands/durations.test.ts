@@ -6,7 +6,7 @@ import { durationMs } from '../../src/base/duration.js';
 import { program } from '../../src/cli/program.js';
 import { simOptions } from '../../src/cli/sim/options.js';
 import { durationParser, placeholderOf } from '../../src/commands/durations.js';
-import { commandPath } from '../../src/commands/help.js';
+import { commandPath, configureHelp } from '../../src/commands/help.js';
 
 interface Value {
   readonly label: string;
@@ -87,6 +87,7 @@ describe('each duration', () => {
       expect(() => parse(text)).toThrow('500ms, 20s');
     if (bareUnit === undefined) expect(() => parse('5')).toThrow('with a unit');
     else expect(['5', '0.5', '0', '0s'].map(parse)).toEqual(['5', '0.5', '0', '0']);
+    configureHelp(command, 'all');
     expect(command.helpInformation()).toContain('Times take a unit');
   });
 });

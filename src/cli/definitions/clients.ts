@@ -47,6 +47,7 @@ export function addClientCommands(halab: HalabCommand): void {
     .scriptsOption()
     .confinementOptions()
     .labOptions({ otherwise: 'book' })
+    .commonOptions('--command', '--paths', '--name')
     .example('halab shell m2', 'Open a shell on m2')
     .example('halab shell m1 -- jps', 'List the processes of m1')
     .runs(async () => (await import('../commands/shell.js')).labShell);

@@ -39,7 +39,7 @@ export function addDashboardCommands(halab: HalabCommand, dispatch: Dispatch): v
     )
     .option('--interval <duration>', 'With --cluster: time between polls, at least 1s (default: 2s)')
     .addOption(
-      new Option('--sim', 'Simulate a cluster in virtual time; the next seven options shape it').conflicts([
+      new Option('--sim', 'Simulate a cluster in virtual time; --profile, --set and others shape it').conflicts([
         'name',
         'dir',
         'replay',
@@ -47,12 +47,13 @@ export function addDashboardCommands(halab: HalabCommand, dispatch: Dispatch): v
         'interval',
       ]),
     )
-    .option('--seed <n>', 'The seed that determines every delay (default: 1)', wholeNumber)
+    .option('--seed <n>', 'With --sim: the seed that determines every delay (default: 1)', wholeNumber)
     .addOption(new Option('--profile <profile>', "Apache's timers, or short ones").choices(PROFILES));
   addClusterOptions(dash)
     .completes({ '--replay': 'run' })
     .labOptions()
     .setOptionValue('dispatch', dispatch)
+    .commonOptions('--sim', '--replay', '--cluster', '--name')
     .example('halab dash', 'Watch the running lab')
     .example('halab dash --replay latest --speed 4', 'Replay the newest recorded run')
     .example('halab dash --cluster /etc/hadoop/conf', 'Watch a real cluster, read-only')

@@ -48,6 +48,7 @@ export function addLabCommands(halab: HalabCommand): void {
     .scriptsOption()
     .jsonOption()
     .labOptions({ otherwise: 'book' })
+    .commonOptions('--profile', '--set', '--hadoop', '--blank', '--name')
     .example('halab up', 'Start the default lab')
     .example('halab up --profile fast --set dfs.replication=2', 'Change its timers and a key, and keep its data')
     .example(
@@ -105,6 +106,7 @@ export function addLabCommands(halab: HalabCommand): void {
     )
     .option('--json', 'Print one JSON object per line')
     .labOptions()
+    .commonOptions('--follow', '--lines', '--level')
     .example('halab logs zkfc -f', 'Follow the ZKFCs during a failover')
     .example('halab logs --level warn', 'Show the latest warnings and errors of all roles')
     .runs(async () => (await import('../commands/logs.js')).logs);

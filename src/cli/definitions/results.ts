@@ -58,6 +58,7 @@ export function addResultCommands(halab: HalabCommand): void {
       '--expect-fail': 'drill',
       command: 'file',
     })
+    .commonOptions('--topology', '--set', '--hadoop', '--drill')
     .example('halab run -- npm test', 'Run your tests against a fresh cluster')
     .example('halab run --rpc-ports 8020,8030 -- go test ./...', 'Serve tests that expect localhost:8020')
     .example('halab run --drill clients -- ./upload.sh', 'Test a client during each failure that clients see')
@@ -98,6 +99,7 @@ export function addResultCommands(halab: HalabCommand): void {
     .completes({ runs: 'run' })
     .jsonOption()
     .labOptions()
+    .commonOptions('--outages', '--html', '--verbose')
     .example('halab show', 'Show the newest run')
     .example('halab show --outages', 'List every outage of the lab, with its causes')
     .example('halab show kill-active --html report.html', 'Write a report of the newest kill-active run')
@@ -140,6 +142,7 @@ function addExplainCommand(halab: HalabCommand): void {
     .option('--drill <file>', 'Write a drill of the incident, and test it in the simulator')
     .completes({ paths: 'file', '--conf': 'directory' })
     .jsonOption()
+    .commonOptions('--conf', '--since', '--redact', '--html', '--verbose')
     .example('halab explain logs/ --conf /etc/hadoop/conf', 'Explain the incidents in a directory of logs')
     .example('halab explain -', 'Paste a few lines')
     .example('halab explain logs.tar.gz --redact --html report.html', 'Write a report to share')
@@ -165,6 +168,7 @@ function addBugsCommand(halab: HalabCommand): void {
     .option('--verbose', "Also print a bug's evidence and the steps of its drill")
     .completes({ id: 'bug' })
     .jsonOption()
+    .commonOptions('--hadoop', '--zookeeper', '--reproduce')
     .example('halab bugs --hadoop 3.3.6', 'List the bugs, with their status in this release')
     .example('halab bugs HDFS-16689', 'Describe one')
     .example('halab bugs HDFS-16689 --reproduce --hadoop /opt/hadoop', 'Test your installation for it')
@@ -232,6 +236,7 @@ function addDrillCommands(halab: HalabCommand): void {
       name: 'With --existing: lab to use',
       dir: 'Keep the lab and the recording in this directory; with --existing, the lab to use',
     })
+    .commonOptions('--sim', '--existing', '--topology', '--verbose')
     .example('halab drill run kill-active', 'Run a drill with real processes')
     .example('halab drill run all --sim --topology ./conf', 'Simulate every drill on your files')
     .example('halab drill run kill-active --existing', 'Run it on the lab that is running')

@@ -51,6 +51,7 @@ export function addRunbookCommand(halab: HalabCommand): void {
       '--script': 'file',
       '--ansible': 'directory',
     })
+    .commonOptions('--cluster', '--script', '--rehearse')
     .example('halab runbook', 'List the runbooks')
     .example('halab runbook rebuild-standby', 'Print one')
     .example('halab runbook rebuild-standby --cluster /etc/hadoop/conf --script', 'Write its script')

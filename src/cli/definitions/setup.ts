@@ -39,8 +39,9 @@ export function addSetupCommands(halab: HalabCommand): void {
     .group('setup')
     .description('Show help for a command')
     .argument('[command...]', 'Command and subcommand')
-    .option('--all', 'List every command')
+    .option('--all', 'List every command, or every option of a command')
     .example('halab help --all', 'List every command, grouped by task')
-    .example('halab help net cut', 'Show the arguments, options and examples of `halab net cut`')
+    .example('halab help net cut', 'Show the first page of the help of `halab net cut`')
+    .example('halab help --all up', 'Show every option and example of `halab up`')
     .action((path: string[], { all = false }: { all?: boolean }) => showHelp(halab, path, all));
 }

@@ -51,6 +51,7 @@ export function addSimulationCommands(halab: HalabCommand): void {
     )
     .completes({ '--failure': { words: FAILURE_NAMES } })
     .jsonOption()
+    .commonOptions('--max-outage', '--set', '--findings', '--html', '--verbose')
     .example('halab predict /etc/hadoop/conf', 'Predict every kind of failure')
     .example('halab predict conf --hadoop 3.4 --namespace-size 80M --edit-rate 5k', 'A large, busy cluster')
     .example('halab predict conf --findings --hadoop 3.3.6 --zookeeper 3.9.3', 'Also list the known bugs')
@@ -102,6 +103,7 @@ export function addSimulationCommands(halab: HalabCommand): void {
     .completes({ name: 'recipe' })
     .jsonOption()
     .labOptions()
+    .commonOptions('--clients', '--for', '--sim')
     .example('halab recipe', 'List the recipes')
     .example('halab recipe lock --clients 8 --sim', 'Let eight simulated clients compete for a lock')
     .runs(async () => (await import('../commands/recipe.js')).recipe);

@@ -1,6 +1,7 @@
 /** The options of `halab sim`, and which of them go together. */
 import { availableParallelism } from 'node:os';
-import { Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { HalabCommand } from '../../commands/command.js';
 import { readInputFile } from '../../config/input-file.js';
 import type { Shard } from '../../campaign/many.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../../campaign/scenario.js';
@@ -25,7 +26,8 @@ export interface SimOptions {
 }
 
 export function simOptions(): Command {
-  return new Command('halab sim')
+  return new HalabCommand('halab sim', () => {})
+    .commonOptions('--scenario', '--runs', '--seed', '--trace', '--report')
     .description(
       "Runs simulated clusters of the lab's own roles, in virtual time, under faults drawn from seeds, and checks " +
         'their invariants. The same seed gives the same run. `halab sim merge FILE...` adds up the results of shards.',

@@ -136,6 +136,7 @@ function addHealCommand(halab: HalabCommand): void {
     .argument('[ids...]', 'Fault ids, as `halab status` shows them (f1 f2)')
     .option('--wait <seconds>', 'Wait up to this long; 0 neither waits nor restarts', HEAL_WAIT)
     .completes({ ids: 'fault' })
+    .commonOptions('--wait')
     .example('halab heal', 'Undo every fault; stopped roles stay down')
     .example('halab heal f1', 'Remove one fault')
     .jsonOption()

@@ -32,6 +32,7 @@ export function addKillActiveCommand(halab: HalabCommand): void {
     .scriptsOption()
     .jsonOption()
     .labOptions()
+    .commonOptions('--target', '--with', '--rounds', '--max-outage')
     .example('halab kill-active', 'Time one failover')
     .example('halab kill-active --target zkfc --rounds 3', "Kill the active NameNode's ZKFC, three times")
     .example('halab kill-active --max-outage 30s', 'Fail a CI job if the failover has become slower')

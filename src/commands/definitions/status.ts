@@ -25,6 +25,7 @@ export function addStatusCommands(halab: HalabCommand, real?: Record<'status' | 
     .option('--single-poll', 'With --cluster: do not wait for the second sample that the verdict needs')
     .jsonOption()
     .labOptions()
+    .commonOptions('--wait', '--cluster', '--json', '--name')
     .example('halab status', 'Show the state of the lab')
     .example('halab status --wait', 'After a fault, wait until HDFS accepts writes again')
     .example('halab status --json', 'Print it for a script')
@@ -61,6 +62,7 @@ export function addStatusCommands(halab: HalabCommand, real?: Record<'status' | 
         '  3  unknown, or wrong usage',
       ].join('\n'),
     )
+    .commonOptions('--wait', '--cluster', '--verbose')
     .example('halab check', 'Print the verdict, its causes and the next step')
     .example('halab check --wait 60', 'After a restart, wait until the standby can take over')
     .example('halab check --cluster /etc/hadoop/conf', 'Check a real cluster, read-only')
