@@ -1,4 +1,5 @@
 /** The state of the active role: whether exactly one NameNode has it, serves clients, and would give it up promptly. */
+import { serves } from '../base/cluster-map.js';
 import { PROBE } from '../base/reachability.js';
 import { durationText } from '../base/duration.js';
 import { shellWord } from '../base/shell-word.js';
@@ -94,6 +95,13 @@ function promotionProblems(cluster: Cluster): Problems {
   return problemOf(CLUSTER, 'failed', 'failover is manual', '', { ...repair, kind: 'promote' });
 }
 
+/** The nameservice is named if another has an active. The text is short, to leave room for the causes in 80 columns. */
+function vacancyText({ everyRole, map: { nameservice } }: Cluster, isAnySilent: boolean): string {
+  if (everyRole.some((role) => role.answers && role.haState === 'ACTIVE' && !serves(role, nameservice)))
+    return isAnySilent ? `no active of ${nameservice} answers` : `${nameservice} has no active`;
+  return isAnySilent ? 'no active NameNode answers' : 'no NameNode is active';
+}
+
 /** Its causes are those that keep every NameNode from becoming active. What they need only afterwards is none. */
 function noActive(cluster: Cluster): readonly Concern[] {
   const { needs, world, service } = cluster;
@@ -104,7 +112,7 @@ function noActive(cluster: Cluster): readonly Concern[] {
   if (unknown.length > 0) return concernOf('no-active', unknown);
   // A process that is paused or cut off may still consider itself active.
   const silent = nameNodes.filter((each) => !each.answers && !isDown(each));
-  const summary = silent.length === 0 ? 'no NameNode is active' : 'no active NameNode answers';
+  const summary = vacancyText(cluster, silent.length > 0);
   const states = [statementsText(absences), cluster.standbys.length > 0 && `standby: ${idsOf(cluster.standbys)}`];
   const meaning: Meaning = {
     title: summary,

@@ -64,7 +64,7 @@ test('the protocol views have a section for each nameservice', async () => {
 test('failing fencing blocks one nameservice, and the overview says why', async () => {
   await tmux.press('end', 'a', 'a', 'k', 'k');
   await tmux.shows(/ns1\.nn\d ACTIVE +✕ ns2: NO ACTIVE/);
-  await tmux.shows(/not ready: no NameNode is active \(the fencing command always fails/);
+  await tmux.shows(/not ready: ns2 has no active \(the fencing command always fails/);
   await tmux.shows(/Fencing of nn\d failed[\s\S]*ns2\.zkfc\d is waiting for .*\d s left[\s\S]*:start ns2\.nn\d/);
   await tmux.press('c');
   await tmux.shows(/ns2: Failover from ns2\.nn\d is stuck[\s\S]*▶ fence/);

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { mappedRoles } from '../../../src/base/cluster-map.js';
 import { assessReadiness } from '../../../src/readiness/assess.js';
+import { readinessLine } from '../../../src/readiness/text.js';
 import { dead, FEDERATED, readinessAfter, set, stateAfter } from './states.js';
 
 /** What the second nameservice sees of a shared role. */
@@ -40,4 +41,12 @@ test.each([
 ])('the headline is about %s, which has no active, although the other is not ready either', (nameservice, ids) => {
   const { findings, next } = readinessAfter(FEDERATED, dead(ids));
   expect(findings[0]).toMatchObject({ nameservice, id: 'no-active', command: next.command });
+});
+
+test.each([
+  ['nn1 nn2', 'not ready: ns has no active (nn1, nn2 are down)'],
+  ['nn3 nn4', 'not ready: ns2 has no active (nn3, nn4 are down)'],
+  ['nn1 nn2 nn3 nn4', 'not ready: no NameNode is active (nn1, nn2 are down) (+1 more)'],
+])('without %s, the headline names the nameservice if another has an active', (ids, line) => {
+  expect(readinessLine(readinessAfter(FEDERATED, dead(ids)))).toBe(line);
 });
