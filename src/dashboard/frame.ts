@@ -7,7 +7,7 @@ import { roleIn } from './history/status.js';
 import { hintsOf } from './keys.js';
 import { hasSidePane, isList, listOf, selectedRole, type List } from './list.js';
 import { shownStep } from './next-step.js';
-import { ageText } from './protocol/format.js';
+import { ageText, timersText } from './protocol/format.js';
 import { bar, heading, indented, INDENT, rule, sideBySide } from './protocol/layout.js';
 import { rolesOfKind } from './protocol/roles.js';
 import { readinessOf } from './readiness.js';
@@ -77,7 +77,7 @@ function header(scene: Scene, width: number): Line {
   const left = [
     span(replay ? 'replay ' : 'halab ', 'key'),
     span(name, 'strong'),
-    span(`  ${watched ? 'read-only' : replay?.incident === undefined ? profile : 'from logs'}`, 'dim'),
+    span(`  ${watched ? 'read-only' : replay?.incident === undefined ? timersText(profile) : 'from logs'}`, 'dim'),
   ];
   if (!replay && !watched && startedAt !== undefined && !isStopped(history))
     left.push(span(`  up ${ageText(nowMs, startedAt)}`, 'dim'));

@@ -79,8 +79,8 @@ export const BINDINGS = {
     help: 'Show details, or run the selected item',
   },
   filter: { keys: ['/'], label: '/', scope: 'all', footer: 'filter', help: 'Filter the events or the list' },
-  back: { keys: ['escape'], label: 'Esc', scope: 'all', footer: 'back', help: 'Go back; from the overview, quit' },
-  help: { keys: ['?'], label: '?', scope: 'all', help: 'Show this list' },
+  back: { keys: ['escape'], label: 'Esc', scope: 'all', footer: 'back', help: 'Go back, as far as the overview' },
+  help: { keys: ['?'], label: '?', scope: 'all', help: 'Explain the terms on the screen, and list the keys' },
   suspend: { keys: ['C-z'], label: 'Ctrl-Z', scope: 'all', help: 'Suspend the dashboard; fg continues it' },
   quit: { keys: ['q', 'C-c'], label: 'q', scope: 'all', footer: 'quit', help: 'Quit; the lab keeps running' },
 } as const satisfies Record<string, Binding>;

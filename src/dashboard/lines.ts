@@ -20,7 +20,7 @@ export function roleTable(status: LabStatus, width = Infinity, isBrief = false):
     row.id,
     row.state,
     row.pid,
-    row.epoch,
+    row.epoch && `${row.epochKind} ${row.epoch}`,
     row.position,
     row.lag,
     row.address,

@@ -6,6 +6,7 @@ import { commandText, faultsFor } from './commands.js';
 import { note } from './protocol/layout.js';
 import { rolesOfKind } from './protocol/roles.js';
 import type { ViewInput } from './protocol/view-input.js';
+import { normalLagsOf } from './readiness.js';
 import { isPolled } from './scene.js';
 import { bodyHeight, type DashboardState, type Page } from './state.js';
 import { cell, plainText, span, wrap, type Line } from './text.js';
@@ -116,6 +117,7 @@ function viewRows(state: DashboardState): readonly ViewRow[] {
     nowMs,
     width,
     isPolled: isPolled(state.scene),
+    normalLags: normalLagsOf(state.scene),
   };
   const kind = REPORTERS[state.view];
   const isPartial = input.isPolled || state.scene.replay?.incident !== undefined;
@@ -167,6 +169,6 @@ function pageRows(state: DashboardState, page: Page): readonly ViewRow[] {
         lines: [...failoverPage(scene, size.width - 1), ...readinessPage(scene, size.width - 1)],
       });
     case 'help':
-      return helpPage(state, size.width - 1);
+      return helpPage(state, page, size.width - 1);
   }
 }

@@ -1,6 +1,7 @@
 /** The dashboard as a pure state machine: keys and clicks in, a new state and effects as data out. */
 import { rolesOf, servicesOf } from '../observe/cluster-state.js';
 import { failoverCommand, faultsFor } from './commands.js';
+import { renderFrame } from './frame.js';
 import { servingOf } from './history/service.js';
 import { roleIn } from './history/status.js';
 import { actionOf, BINDINGS, inScope, type Action } from './keys.js';
@@ -20,6 +21,7 @@ import {
   type Page,
   type Step,
 } from './state.js';
+import { plainText, span } from './text.js';
 import { catalogId } from './views/drills.js';
 import { overview } from './views/overview.js';
 
@@ -146,11 +148,20 @@ function perform(state: DashboardState, action: Action, key: string): Step {
     case 'back':
       return wentBack(state);
     case 'help':
+      return state.page?.kind === action ? wentBack(state) : opened(state, helpFor(state));
     case 'readiness':
       return state.page?.kind === action ? wentBack(state) : opened(state, { kind: action });
     case 'quit':
       return step(state, {}, { type: 'quit' });
   }
+}
+
+/** The tabs and the keys are the same in every view, so their words do not count as being on this screen. */
+function helpFor(state: DashboardState): Page {
+  const [header = '', verdict = '', _tabs, ...rows] = renderFrame(state).map(plainText);
+  const screen = state.page?.kind === 'readiness' ? 'Readiness' : state.view;
+  const shown = [...(screen === 'Overview' ? [header, verdict] : []), ...rows.slice(0, -1)];
+  return { kind: 'help', screen, shown: shown.join('\n') };
 }
 
 export function opened(state: DashboardState, page: Page): Step {
@@ -163,7 +174,8 @@ function wentBack(state: DashboardState): Step {
   if (state.filter !== '') return step(state, { filter: '' });
   if (state.eventScroll > 0) return step(state, { eventScroll: 0 });
   if (state.view !== 'Overview') return step(state, { view: 'Overview', cursor: undefined });
-  return step(state, {}, { type: state.isVisiting ? 'leaveVisit' : 'quit' });
+  if (state.isVisiting) return step(state, {}, { type: 'leaveVisit' });
+  return step(state, { message: state.canQuit ? span('This is the overview. Press q to quit.') : undefined });
 }
 
 const clamp = (index: number, count: number): number => Math.max(0, Math.min(index, count - 1));

@@ -1,6 +1,7 @@
 /** The readiness model's answer for a scene. It is computed once for each status, not for each frame. */
 import type { LabStatus } from '../cluster/status.js';
 import { assessServices, readinessFrom, type Assessment } from '../readiness/assess.js';
+import { normallyLagging } from '../readiness/normal-lag.js';
 import type { Readiness } from '../readiness/readiness.js';
 import { isStopped } from './history/service.js';
 import type { Scene } from './scene.js';
@@ -39,3 +40,7 @@ export function readinessOf({ history, replay }: Pick<Scene, 'history' | 'replay
   const verdict = readiness.verdict === 'not-ready' ? 'not-ready' : 'unknown';
   return { ...unknown('a recording has no health checks or settings'), verdict, findings };
 }
+
+/** The standbys whose lag is known to be normal. */
+export const normalLagsOf = (scene: Scene): readonly string[] =>
+  normallyLagging(scene.history.status, readinessOf(scene));

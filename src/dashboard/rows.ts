@@ -16,6 +16,8 @@ export interface Row {
   readonly style: Style;
   readonly pid: string;
   readonly epoch: string;
+  /** The JournalNodes count the terms of active NameNodes, and ZooKeeper those of its leaders. */
+  readonly epochKind: 'JN' | 'ZK';
   /** zxid of a ZooKeeper server, txid of a JournalNode or NameNode. */
   readonly position: string;
   readonly lag: string;
@@ -106,6 +108,7 @@ export function roleRows(status: LabStatus): readonly Row[] {
         style,
         pid: role.pid === undefined ? '' : String(role.pid),
         epoch: forEach(role, epochText),
+        epochKind: role.kind === 'zookeeper' ? 'ZK' : 'JN',
         position: forEach(role, positionText),
         lag: forEach(role, ({ lag = '' }) => (lag === '0' ? '' : lag)),
         address: role.address === '' ? '' : `${role.address}:${role.port}`,

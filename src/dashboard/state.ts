@@ -9,6 +9,9 @@ const CLUSTER_VIEWS = ['Overview', 'ZooKeeper', 'Journal', 'ZKFC', 'Znodes'] as 
 export const VIEWS = [...CLUSTER_VIEWS, 'Logs', 'Drills', 'Outages'] as const;
 export type ViewName = (typeof VIEWS)[number] | 'Endpoints';
 
+/** A view, or the page of `c`. */
+export type Screen = ViewName | 'Readiness';
+
 export const viewsOf = ({ watched }: Scene): readonly ViewName[] =>
   watched === undefined ? VIEWS : [...CLUSTER_VIEWS, 'Endpoints', 'Outages'];
 
@@ -25,7 +28,9 @@ export type Command = readonly string[];
 
 /** A page that covers the view until Esc. */
 export type Page =
-  | { readonly kind: 'help' | 'readiness' }
+  | { readonly kind: 'readiness' }
+  /** `shown` is the text of the screen from which it was opened. */
+  | { readonly kind: 'help'; readonly screen: Screen; readonly shown: string }
   | { readonly kind: 'text'; readonly lines: readonly Line[] }
   /** The details of a row or a role, kept current. `lines` are shown once the row is gone. */
   | { readonly kind: 'details'; readonly id: string; readonly lines: readonly Line[] }

@@ -5,12 +5,14 @@ import type { LabStatus } from '../cluster/status.js';
 import { rolesOf, servicesOf, type ServiceState } from '../observe/cluster-state.js';
 import { groupFindings } from '../readiness/groups.js';
 import { causeBehind } from '../readiness/causes.js';
+import { normalLagText, normallyLagging } from '../readiness/normal-lag.js';
 import { statementsText } from '../readiness/problem.js';
 import type { FindingId, Readiness } from '../readiness/readiness.js';
 import { typedLines } from '../readiness/setup.js';
 import { readinessLine } from '../readiness/text.js';
 import { PLAIN_STYLE, TextPage } from '../report/text-page.js';
 import { roleTable } from './lines.js';
+import { timersText } from './protocol/format.js';
 import { upgradeLine } from './releases.js';
 
 /** The causes that no row of the table shows. */
@@ -37,6 +39,12 @@ function adviceLines({ findings, next }: Readiness, width: number, commandLine: 
   return page.toString().split('\n').filter(Boolean);
 }
 
+function lagLines(lagging: readonly string[], width: number): string[] {
+  const page = new TextPage({ ...PLAIN_STYLE, width });
+  if (lagging.length > 0) page.paragraph('Note    ', normalLagText(lagging));
+  return page.toString().split('\n').filter(Boolean);
+}
+
 /** A simulated cluster has no `logsDir` and no web UI to open, and its last probe may be older than `nowMs`. */
 export function statusText(
   found: LabStatus,
@@ -50,7 +58,7 @@ export function statusText(
   const named = names === '' ? 'no nameservice' : `nameservice${services.length > 1 ? 's' : ''} ${names}`;
   const controllers = rolesOf(found).filter(({ kind }) => kind === 'zkfc');
   const head = [
-    `lab ${found.name} (${found.profile}), ${named}${services.length > 1 ? memory : ''}`,
+    `lab ${found.name} (${timersText(found.profile)}), ${named}${services.length > 1 ? memory : ''}`,
     ...services.map((service) =>
       controllers.some((role) => serves(role, service.nameservice))
         ? electionText(found, service)
@@ -67,13 +75,15 @@ export function statusText(
     ...(found.upgrades ?? []).map(upgradeLine),
   ];
   const places = logsDir ? [...web, `Logs    ${logsDir}`] : [];
+  const lag = lagLines(normallyLagging(found, readiness), width);
   const faults = faultLines(found, nowMs);
   const brief = roleTable(found, width, true);
   const joined = (gap: string, ...blocks: readonly (readonly string[])[]): string =>
     blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join(`\n${gap}`);
-  const full = joined('\n', head, roleTable(found, width), [...verdict, ...places], faults);
+  const full = joined('\n', head, roleTable(found, width), [...verdict, ...lag, ...places], faults);
   const forms = [
     full,
+    joined('\n', head, brief, [...verdict, ...lag, ...places], faults),
     joined('\n', head, brief, [...verdict, ...places], faults),
     joined('\n', head, brief, verdict, faults),
     joined('', head, brief, verdict, faults),

@@ -37,13 +37,15 @@ export function isSeenTailing(cluster: Cluster, standby: RoleState): boolean {
   return isRecent(standby, sinceListingMs) && listingMs < PROMPT_LISTING_MS && serving.length >= majorityOf(nodes);
 }
 
+export const normalLoadIntervalMs = (cluster: Cluster, standby: RoleState): number =>
+  loadIntervalMs(standby, cluster.ofKind('namenode').length);
+
 /** The longest time without loading edits that a standby's periods explain. */
-export function normalLoadIntervalMs(cluster: Cluster, standby: RoleState): number {
+export function loadIntervalMs(standby: RoleState, nameNodes: number): number {
   const config = standby.config?.namenode;
   if (config === undefined) return Infinity;
   // At each pass a standby asks one peer for a roll, and it reads the segment at the following pass.
-  const passes = cluster.ofKind('namenode').length;
-  return Math.max(0, config.rollPeriodMs) + passes * config.tailPeriodMs + LOADING_MS;
+  return Math.max(0, config.rollPeriodMs) + nameNodes * config.tailPeriodMs + LOADING_MS;
 }
 
 export function tailingProblems(cluster: Cluster, standby: RoleState): Problems {

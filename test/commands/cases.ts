@@ -19,7 +19,7 @@ export const CASES: Readonly<Record<string, Case>> = {
     good: '--wait --timeout 60s',
     bad: ['extra', '--wait soon', '--wait 0', '--timeout soon', '--ns hdfs-cluster', '--dry-run'],
     same: {
-      text: /^lab \S+ \(fast\), nameservice \S+|^active \S+ +lock|^HOST|^Failover /gm,
+      text: /^lab \S+ \(fast timers\), nameservice \S+|^active \S+ +lock|^HOST|^Failover /gm,
       fields: ['profile', 'writable'],
     },
   },

@@ -46,9 +46,22 @@ test.each([
   expect(effectsOf(live, keys)).toEqual(commands.map((command) => ({ type: 'run', command })));
 });
 
-test('Esc goes back before it quits, and a recording cannot be changed', () => {
-  expect(effectsOf(live, '3 ? escape escape')).toEqual([]);
-  expect(effectsOf(live, '3 ? escape escape escape')).toEqual([{ type: 'quit' }]);
+test.each([
+  ['a lab', live],
+  ['a recording', recorded],
+  ['a watched cluster', { ...live, watched: { endpoints: [], pollMs: 1000 } }],
+  ['a simulation', { ...live, sim: { seed: 1, startMs: 0, atMs: 0, endMs: 0, speed: 1, actions: [] } }],
+])('in %s, Esc goes back to the overview and never quits', (_, scene) => {
+  const keys = '3 ? escape escape escape escape';
+  expect(effectsOf(scene, keys)).toEqual([]);
+  expect(stateAfter(scene, keys)).toMatchObject({
+    view: 'Overview',
+    page: undefined,
+    message: { text: 'This is the overview. Press q to quit.' },
+  });
+});
+
+test('a recording cannot be changed', () => {
   expect(effectsOf(recorded, 'a k k h w space')).toEqual([{ type: 'play', play: 'toggle' }]);
 });
 

@@ -224,7 +224,7 @@ test('a ZKFC that leaves the election while ZooKeeper has no quorum is disconnec
 test('followers are in the epoch of their leader before its first transaction', () =>
   onScreen(
     async ({ after }) => {
-      expect((await after(0)).match(/follower +epoch 1/g)).toHaveLength(2);
+      expect((await after(0)).match(/follower +ZK ep(och)? 1/g)).toHaveLength(2);
     },
     { 'dfs.ha.automatic-failover.enabled': 'false' },
   ));

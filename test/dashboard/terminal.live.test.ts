@@ -88,7 +88,7 @@ const LIVE = {
   column: ['right', />zkfc2/, 'right', />jn3/, 'left', />jn2/],
   enter: ['enter', /jn2: JournalNode on m2/],
   back: ['escape', /┌ m1/],
-  help: ['?', /Act on the lab/, '?', /┌ m1/],
+  help: ['?', /Terms on this screen.*\n m1 +A host/, 'pagedown', /Act on the lab/, '?', /┌ m1/],
   readiness: ['c', /will HDFS come back[\s\S]*Requirements\n yes +Detect/, 'end', /Not verified/, 'c', /┌ m1/],
   allEvents: ['d', /showing all events/],
   scroll: ['pageup pageup', /10 events back/, 'pagedown', / 5 events back/, 'd', /\n\nk kill/],
@@ -120,16 +120,16 @@ const LIVE = {
   level: ['l', /^(?![\s\S]* INFO )[\s\S]*level: warn/, '1', /┌ m1/],
   log: ['l', /level: warn +role: jn2/, 'l l', /jn2 +INFO/, 'escape', />jn2/],
   pause: ['p p', /jn2 +░ paused[\s\S]*✓ halab pause jn2\n.*r resume/],
-  resume: ['r', /jn2 +epoch[\s\S]*✓ halab resume jn2/],
+  resume: ['r', /jn2 +JN epoch[\s\S]*✓ halab resume jn2/],
   fault: ['f', /Faults for jn2/, 'down enter', /▼ isolated \d+ s[\s\S]*✓ halab net isolate jn2/],
-  heal: ['h', /jn2 +epoch[\s\S]*✓ halab heal/],
+  heal: ['h', /jn2 +JN epoch[\s\S]*✓ halab heal/],
   next: [
     'k k',
     /:start jn2[\s\S]*✓ halab kill/,
     'n',
     /again to run: halab start jn2/,
     'n',
-    /jn2 +epoch[\s\S]*✓ halab start jn2/,
+    /jn2 +JN epoch[\s\S]*✓ halab start jn2/,
   ],
   command: [': stat tab', /:status/, 'enter', /HOST +ROLE/, '1', /┌ m1/],
   writer: ['w', /[1-9]\d* writes\/s/],
@@ -298,7 +298,7 @@ test('the mouse', async () => {
   await tmux.click('>jn3');
   await shows(/jn3: JournalNode on m3/);
   await tmux.click('? help');
-  await shows(/Act on the lab/);
+  await shows(/Terms on this screen/);
   await tmux.wheel('down');
   await shows(/↑ 3 more/);
 }, 120_000);

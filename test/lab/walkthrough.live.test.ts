@@ -63,7 +63,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
   '`?`': async (perform) => {
     expect(await screen()).not.toMatch(/graceful/i);
     await perform();
-    await expect.poll(screen).toMatch(/graceful/i);
+    await expect.poll(screen).toMatch(/Terms on this screen[\s\S]*A ZKFC checks/);
+    await expect.poll(() => tmux('send-keys', 'Down', 'Down', 'Down').then(screen)).toMatch(/Fail over gracefully/);
   },
   '`Esc`': async (perform) => {
     await perform();

@@ -30,3 +30,7 @@ export const zxidParts = (zxid: bigint): string => (zxid < 0n ? 'none' : `${epoc
 
 export const bigintOf = (text: string | undefined): bigint | undefined =>
   text !== undefined && /^-?\d+$/.test(text) ? BigInt(text) : undefined;
+
+/** The profile by its effect. Beside a lab's name, `production` would read as a kind of cluster. */
+export const timersText = (profile: 'production' | 'fast'): string =>
+  `${profile === 'fast' ? 'fast' : 'normal'} timers`;

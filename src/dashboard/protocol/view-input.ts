@@ -11,6 +11,8 @@ export interface ViewInput {
   readonly inspection: Inspection | undefined;
   /** A real cluster is only polled, so the absence of an event says nothing. */
   readonly isPolled?: boolean;
+  /** The standbys whose lag is known to be normal. */
+  readonly normalLags?: readonly string[];
   /** In time order. */
   readonly logs: readonly LogLine[];
   /** Wall clock; in a replay, the position. */

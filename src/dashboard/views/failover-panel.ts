@@ -1,15 +1,16 @@
 /** The failover panel: a title line and a few rows, and the page that has all that they leave out. */
 import type { Account } from '../../account/state.js';
 import type { FaultInForce } from '../../base/fault.js';
+import { normalLagText } from '../../readiness/normal-lag.js';
 import { drillLines } from '../drill-view.js';
 import type { Service } from '../history/clients.js';
 import { servicesByUrgency } from '../history/history.js';
 import { isStopped, servingOf } from '../history/service.js';
 import { indented, INDENT, rule } from '../protocol/layout.js';
-import { readinessOf } from '../readiness.js';
+import { normalLagsOf, readinessOf } from '../readiness.js';
 import { modeOf, type Scene } from '../scene.js';
 import { pastOf, subjectOf, type Subject } from '../subject.js';
-import { lineWidth, plainText, span, type Line, type Span } from '../text.js';
+import { lineWidth, plainText, span, textWidth, type Line, type Span } from '../text.js';
 import { buildingItems } from './building.js';
 import { faultLines } from './fault-names.js';
 import { fitItems, GAP, spaced, textItem, type NextStep, type PanelItem } from './panel-items.js';
@@ -130,11 +131,16 @@ export function panelSteps(scene: Scene, width: number): readonly NextStep[] {
 }
 
 /** What an empty panel suggests. */
-function hintOf(scene: Scene): string {
+function hintsOf(scene: Scene, width: number): readonly string[] {
   const { history } = scene;
   const active = servingOf(history, history.status.nameservice);
-  if (modeOf(scene) !== 'live' || active === undefined || readinessOf(scene).verdict !== 'ready') return '';
-  return `To see one, select ${active.id} and press k twice to kill it.`;
+  if (modeOf(scene) !== 'live' || active === undefined || readinessOf(scene).verdict !== 'ready') return [];
+  const lagging = normalLagsOf(scene);
+  const lag = lagging.length > 0 ? [normalLagText(lagging)] : [];
+  return [
+    `To see one, select ${active.id} and press k twice to kill it.`,
+    ...lag.filter((text) => textWidth(text) <= width),
+  ];
 }
 
 export interface FailoverPanel {
@@ -146,10 +152,10 @@ export interface FailoverPanel {
 
 export function failoverPanel(scene: Scene, width: number, drawn: readonly FaultInForce[]): FailoverPanel {
   const { title, age, items } = panelOf(scene, partsOf(scene, subjectOf, width - INDENT), width - INDENT, drawn);
-  const hint = items.length === 0 && title[0] === PLAIN_TITLE ? hintOf(scene) : '';
+  const hints = items.length === 0 && title[0] === PLAIN_TITLE ? hintsOf(scene, width - INDENT) : [];
   const draw = (rows: number): readonly Line[] => {
     const { lines, isComplete } = fitItems(items, rows);
-    const shown = hint === '' ? lines : [[span(hint, 'dim')]].slice(0, rows);
+    const shown = hints.length === 0 ? lines : hints.slice(0, rows).map((hint) => [span(hint, 'dim')]);
     const right = [...(age === undefined ? [] : [span(age, 'dim')]), ...(isComplete ? [] : [MORE])];
     while (right.length > 0 && lineWidth([...title, ...right]) + INDENT + 2 + 2 * right.length > width) right.shift();
     const end = right.flatMap((part, index) => (index === 0 ? [part] : [span('  '), part]));

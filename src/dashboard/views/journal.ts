@@ -1,6 +1,7 @@
 /** The Journal view: each JournalNode's epochs and segments, the NameNodes' positions, and the last recovery. */
 import type { RoleStatus } from '../../cluster/status.js';
 import { servicesOf } from '../../observe/cluster-state.js';
+import { normalLagText } from '../../readiness/normal-lag.js';
 import { isUnknown } from '../history/reach.js';
 import { agoText, bigintOf, whenText } from '../protocol/format.js';
 import type { NameNodeFacts } from '../protocol/journal-facts.js';
@@ -36,9 +37,9 @@ export function journalView(input: ViewInput): readonly ViewRow[] {
 }
 
 /** How far `txid` is behind the JournalNode that is furthest ahead. */
-function lagOf({ lastTxid }: Journal, txid: bigint | undefined): Span | undefined {
+function lagOf({ lastTxid }: Journal, txid: bigint | undefined, isNormal = false): Span | undefined {
   if (lastTxid === undefined || txid === undefined) return undefined;
-  return lastTxid > txid ? span(String(lastTxid - txid), 'wait') : span('0', 'dim');
+  return lastTxid > txid ? span(String(lastTxid - txid), isNormal ? 'plain' : 'wait') : span('0', 'dim');
 }
 
 function nodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
@@ -130,6 +131,7 @@ function nameNodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
     return loss && `${whenText(nowMs, loss.wallMs)}\n${loss.reason}`;
   };
   const nameNodes = rolesOfKind(status, 'namenode', journal.nameservice);
+  const normal = nameNodes.flatMap(({ id }) => (input.normalLags?.includes(id) ? id : []));
   const rows = table<RoleStatus>(
     width,
     [
@@ -140,7 +142,8 @@ function nameNodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
       {
         title: 'LAG',
         // The writer is never behind; its txid is only sampled at another moment.
-        value: ({ txid, haState }) => (haState === 'ACTIVE' ? undefined : lagOf(journal, bigintOf(txid))),
+        value: ({ id, txid, haState }) =>
+          haState === 'ACTIVE' ? undefined : lagOf(journal, bigintOf(txid), normal.includes(id)),
         align: 'right',
       },
       { title: 'LAST CHECKPOINT', value: (role) => checkpointText(role, agoText) },
@@ -172,5 +175,5 @@ function nameNodeRows(input: ViewInput, journal: Journal): readonly ViewRow[] {
     const reason = loss.reason.replace(/(\. |\n).*/s, '');
     return note(width, `✕ ${role.id} lost the quorum ${agoText(nowMs, loss.wallMs)}: ${reason}`, 'bad');
   });
-  return [...rows, ...losses];
+  return [...rows, ...(normal.length > 0 ? note(width, normalLagText(normal.map(localId))) : []), ...losses];
 }

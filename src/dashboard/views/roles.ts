@@ -12,6 +12,7 @@ import { roleIn } from '../history/status.js';
 import { ageText } from '../protocol/format.js';
 import { detailPage, type Field } from '../protocol/layout.js';
 import { partnerOf, stateOf } from '../protocol/roles.js';
+import { normalLagsOf } from '../readiness.js';
 import { isReleaseInFlux, releaseOf } from '../releases.js';
 import { roleRows } from '../rows.js';
 import type { Scene } from '../scene.js';
@@ -71,7 +72,7 @@ function stateSpan({ history }: Scene, role: RoleStatus): Span {
   if (style === 'good' || style === 'mark')
     return span(role.kind === 'zkfc' ? `◆ ${text}` : `● ${text.toUpperCase()}`, style);
   if (role.kind === 'journalnode' && style === 'plain' && role.promisedEpoch !== undefined)
-    return span(`epoch ${forEach(role, ({ promisedEpoch = '' }) => promisedEpoch)}`);
+    return span(`JN epoch ${forEach(role, ({ promisedEpoch = '' }) => promisedEpoch)}`);
   // Of the roles, only a dead one is red.
   return span(text, style === 'bad' ? 'wait' : style);
 }
@@ -86,16 +87,23 @@ function safeModeTexts(role: RoleStatus): readonly string[] {
   return [...(left === undefined ? [] : [`safe mode ${left}`, `safe ${left}`]), 'safe mode', 'safe'];
 }
 
-function figureText({ history }: Scene, role: RoleStatus): string {
-  if (!role.answers) return '';
+const abbreviated = (text: string): string => text.replace(' epoch ', ' ep ');
+
+/** The longest text comes first. */
+function figureTexts(scene: Scene, role: RoleStatus): readonly string[] {
+  if (!role.answers) return [''];
+  if (role.kind === 'zkfc') return [healthText(scene, role)];
   if (role.kind === 'zookeeper') {
     const epoch = role.currentEpoch ?? role.epoch;
-    return epoch === undefined ? '' : `epoch ${epoch}`;
+    return epoch === undefined ? [''] : [`ZK epoch ${epoch}`, abbreviated(`ZK epoch ${epoch}`)];
   }
-  if (role.kind !== 'zkfc')
-    return role.txid === undefined
-      ? ''
-      : `tx ${history.isRecording ? '~' : ''}${forEach(role, ({ txid = '' }) => txid)}`;
+  if (role.txid === undefined) return [''];
+  const text = `tx ${scene.history.isRecording ? '~' : ''}${forEach(role, ({ txid = '' }) => txid)}`;
+  const isNormal = role.haState === 'STANDBY' && normalLagsOf(scene).includes(role.id);
+  return isNormal ? [`${text}, normal lag`, `${text} ok`, `${text} ✓`, text] : [text];
+}
+
+function healthText({ history }: Scene, role: RoleStatus): string {
   const { health } = history.notes.get(role.id) ?? {};
   if (health === 'SERVICE_UNHEALTHY') return 'NN unfit';
   if (health !== 'SERVICE_NOT_RESPONDING') return '';
@@ -134,11 +142,13 @@ export function roleLine(
   const needsRelease = release !== '' && isReleaseInFlux(scene.history.status, role);
   const { brief, full } = stateSpans(scene, role);
   const state = lineWidth([...start, full]) <= width ? full : brief;
-  const isTight = needsRelease && lineWidth([...start, state]) + release.length >= width;
-  const left = [...start, isTight ? { ...state, text: state.text.replace('holds lock', 'lock') } : state];
-  const room = width - lineWidth(left);
   const isSafe = role.answers && role.safeMode === true;
-  const figures = isSafe ? safeModeTexts(role) : [figureText(scene, role)];
+  const figures = isSafe ? safeModeTexts(role) : figureTexts(scene, role);
+  const lacksRoomFor = (text = ''): boolean => lineWidth([...start, state]) + text.length >= width;
+  const shortState = needsRelease ? state.text.replace('holds lock', 'lock') : state.text;
+  const isTight = lacksRoomFor(needsRelease ? release : figures.at(-1));
+  const left = [...start, isTight ? { ...state, text: abbreviated(shortState) } : state];
+  const room = width - lineWidth(left);
   const both = release === '' ? [] : figures.map((text) => `${text} ${release}`.trim());
   const alone = needsRelease && !isSafe ? [release] : figures;
   const figure = [...((needsRelease && isSafe) || width >= ROOMY_WIDTH ? both : []), ...alone].find(
@@ -171,9 +181,9 @@ export function roleDetails(scene: Scene, id: string | undefined, width: number,
     ['Release', releaseText(scene, role)],
     ['Health', notes.get(role.id)?.health ?? role.health],
     ...faultLines(scene, faultsOn(scene, [role.id, role.host])).map((line): Field => ['Fault', line]),
-    ['Epoch', row.epoch],
+    [`${row.epochKind} epoch`, row.epoch],
     [role.kind === 'zookeeper' ? 'Zxid' : 'Txid', row.position],
-    ['Lag', row.lag],
+    ['Lag', [row.lag, normalLagsOf(scene).includes(role.id) && 'normal'].filter(Boolean).join(', ')],
     ['Address', row.address],
     // No browser can reach a simulated role.
     ['Web', scene.sim ? undefined : role.httpPort && `http://${role.address}:${role.httpPort}/`],

@@ -2,7 +2,7 @@
 import type { LabStatus } from '../../cluster/status.js';
 import { commandText } from '../commands.js';
 import { hintsFor, timeHintsOf } from '../keys.js';
-import { countText } from '../protocol/format.js';
+import { countText, timersText } from '../protocol/format.js';
 import { heading, note } from '../protocol/layout.js';
 import type { SimTime } from '../scene.js';
 import type { DashboardState } from '../state.js';
@@ -25,7 +25,11 @@ export function simHeader(sim: SimTime, { name, profile }: LabStatus, right: Lin
   const fits = (line: Line): boolean => lineWidth([...line, ...right]) <= width;
   const left = [span('SIMULATED', 'selected'), ...clock];
   if (!fits(left)) left[0] = span('SIM', 'selected');
-  for (const part of [span(`  ${name}`, 'strong'), span(`  ${profile}`, 'dim'), span(`  seed ${sim.seed}`, 'dim')]) {
+  for (const part of [
+    span(`  ${name}`, 'strong'),
+    span(`  ${timersText(profile)}`, 'dim'),
+    span(`  seed ${sim.seed}`, 'dim'),
+  ]) {
     if (!fits([...left, part])) break;
     left.push(part);
   }

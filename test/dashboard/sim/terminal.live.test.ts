@@ -25,7 +25,7 @@ test('a kill, a freeze, a partition and a graceful failover, with every time key
   await tmux.start();
   onTestFinished(() => tmux.end());
   await tmux.open([program, 'dash', '--sim', '--seed', '3'], [`XDG_STATE_HOME=${home}`]);
-  await perform(/^SIMULATED 0:0\d\.\d+ 1x {2}book {2}production {2}seed 3 .*● nn1 ACTIVE/);
+  await perform(/^SIMULATED 0:0\d\.\d+ 1x {2}book {2}normal timers {2}seed 3 .*● nn1 ACTIVE/);
   await perform('[', /^SIMULATED 0:01\.000 1x paused/);
   const start = (await tmux.screen()).split('\n');
   const undo = ['u', /^SIMULATED 0:01\.000 \S+ paused.*● nn1 ACTIVE/];
