@@ -61,6 +61,7 @@ export function addLearnCommands(halab: HalabCommand): void {
     .addOption(new Option('--print', 'Print the lessons as plain text (default: all)').conflicts(['html', 'json']))
     .addOption(new Option('--html <file>', 'Write the lessons as one web page (default: all)').conflicts('json'))
     .jsonOption()
+    .commonOptions('--lang', '--seed', '--hand-in', '--student', '--mark')
     .completes({ lessons: ['lesson', 'file'] })
     .example('halab learn', 'List the lessons')
     .example('halab learn failover', 'Start the first lesson')
