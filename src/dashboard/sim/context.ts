@@ -1,6 +1,6 @@
 /** A simulated cluster as the context of a command. The command's output is collected, and shown when it ends. */
 import type { Arena, OnOutput } from '../../arena/arena.js';
-import { LabError } from '../../base/errors.js';
+import { LabError, type LabErrorCode } from '../../base/errors.js';
 import { narrowed } from '../../base/event-json.js';
 import type { Cluster, CommandContext } from '../../commands/context.js';
 import { runKillRounds } from '../../drill/kill-active/rounds.js';
@@ -30,9 +30,15 @@ export interface SimContext extends CommandContext {
 export interface Outcome {
   readonly exitCode: number;
   readonly output: string;
+  /** Of the LabError that ended the command. */
+  readonly code?: LabErrorCode;
 }
 
-export const failure = (error: unknown): Outcome => ({ exitCode: exitCodeFor(error), output: String(error) });
+export const failure = (error: unknown): Outcome => ({
+  exitCode: exitCodeFor(error),
+  output: String(error),
+  ...(error instanceof LabError && { code: error.code }),
+});
 
 export function simContext(controls: Controls, print: (text: string) => void): SimContext {
   const { name, nameservice: own } = controls.arena.map;

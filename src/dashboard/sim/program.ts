@@ -14,7 +14,7 @@ import { addProcessCommands } from '../../commands/definitions/processes.js';
 import { addStatusCommands } from '../../commands/definitions/status.js';
 import { configureHelp } from '../../commands/help.js';
 import { newProgram, parserExitCode } from '../../commands/program.js';
-import { Exit, exitCodeFor } from '../../tools/shared/exit.js';
+import { Exit } from '../../tools/shared/exit.js';
 import type { Command } from '../state.js';
 import { failure, simContext, type Controls, type Outcome, type SimContext } from './context.js';
 import { addShellCommand } from './shell.js';
@@ -157,11 +157,14 @@ export async function loadCommand(words: Command, addCommands?: AddCommands): Pr
     return async (controls) => {
       const lines: string[] = [];
       const context = simContext(controls, (text) => void lines.push(text));
-      const exitCode = await action(context).catch((error: unknown) => {
-        context.report(error);
-        return exitCodeFor(error);
-      });
-      return { exitCode: exitCode ?? Exit.OK, output: lines.join('\n') };
+      const ending = await action(context).then(
+        (exitCode) => ({ exitCode: exitCode ?? Exit.OK }),
+        (error: unknown) => {
+          context.report(error);
+          return failure(error);
+        },
+      );
+      return { ...ending, output: lines.join('\n') };
     };
   } catch (error) {
     return async () => failure(error);

@@ -69,6 +69,8 @@ export class SimRun {
   #writer: { lost: number; attempts: Attempts; stop(): Promise<unknown> } | undefined;
   #pace: Pace | undefined;
   #error: unknown;
+  /** Calls of `onEvent` that are held back. */
+  #held: (() => void)[] | undefined;
 
   /** Resolves when the cluster is as `halab up` leaves it. Rejects LabError. */
   static async open(setup: SimSetup, slicer: Slicer): Promise<SimRun> {
@@ -92,7 +94,8 @@ export class SimRun {
     arena.world.observe({ onEvent: (event) => this.#noteOutcome(event) });
     this.watch = new SimWatch(arena, profile);
     this.#messages = messages === true ? new SimMessages(arena.lab) : undefined;
-    if (onEvent !== undefined) arena.listen({ onEvent });
+    if (onEvent !== undefined)
+      arena.listen({ onEvent: (event) => (this.#held ? this.#held.push(() => onEvent(event)) : onEvent(event)) });
     arena.broken.catch((error: unknown) => {
       this.#error = error;
     });
@@ -179,6 +182,17 @@ export class SimRun {
       world.at(0, () => void this.#perform(next, run, print).then((outcome) => onOutcome(next, outcome)));
       await world.run({ untilMs: world.nowMs });
     }
+  }
+
+  /** Calls `onEvent` for the events during `attempt` only afterwards, and not if it resolves with false. */
+  async tentatively(attempt: () => Promise<boolean>): Promise<boolean> {
+    const held: (() => void)[] = [];
+    this.#held = held;
+    const isKept = await attempt().finally(() => {
+      this.#held = undefined;
+    });
+    if (isKept) for (const call of held) call();
+    return isKept;
   }
 
   scene(view: ViewName): Scene {

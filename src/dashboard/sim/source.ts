@@ -5,13 +5,14 @@
 import { progressOf } from '../../account/progress.js';
 import type { OnOutput } from '../../arena/arena.js';
 import type { SimMessage } from '../../arena/sim-messages.js';
-import { messageOf } from '../../base/errors.js';
+import { LabError, messageOf } from '../../base/errors.js';
 import { REAL_CLOCK, type RealClock, type RealTimer } from '../clock.js';
 import type { Scene, SimTime } from '../scene.js';
 import type { Source } from '../sources/source.js';
 import type { Command, Play, ViewName } from '../state.js';
 import { failure, type Outcome } from './context.js';
 import { drillOf, type DrillHeader, type SavedDrill } from './drill.js';
+import { earlyRefusalOf } from './dry-run.js';
 import { forStorage, loadCommand, prepare, type AddCommands } from './program.js';
 import { SimRun, type SimSetup, type Slicer, type Traffic } from './run.js';
 import { checkActions, LAST_MS, type SimAction } from './script.js';
@@ -78,7 +79,7 @@ export class SimSource implements Source {
   #isPaused: boolean;
   #seekingMs: number | undefined;
   #skip: Skip | undefined;
-  /** Commands that have not been given a time yet. */
+  /** Commands that have neither become actions nor been refused yet. */
   readonly #typed: Typed[] = [];
   readonly #awaited = new Map<SimAction, Typed>();
   /** While playing: the virtual time that was due at a real time. */
@@ -86,6 +87,8 @@ export class SimSource implements Source {
   #notice: string | undefined;
   #onChange: (() => void) | undefined;
   #changedMs = 0;
+  /** The latest change got no frame, because the one before it was too recent. */
+  #owesFrame = false;
   #arrived: (() => void)[] = [];
   /** Something has changed since the present turn began, so the loop must not sleep. */
   #isWoken = false;
@@ -116,6 +119,11 @@ export class SimSource implements Source {
 
   get actions(): readonly SimAction[] {
     return this.#actions;
+  }
+
+  /** Whether a command has yet to become an action or be refused. */
+  get hasQueued(): boolean {
+    return this.#typed.length > 0;
   }
 
   get messages(): readonly SimMessage[] {
@@ -179,7 +187,10 @@ export class SimSource implements Source {
     await this.#loop;
   }
 
-  /** Runs a command at the next whole millisecond, and drops the actions after it. Never rejects. */
+  /**
+   * Runs a command at the next whole millisecond, and drops the actions after it. A command that is refused at once,
+   * before it has done anything, leaves the run and its actions as they were. Never rejects.
+   */
   async run(typed: Command, onOutput?: OnOutput): Promise<Outcome> {
     const command = forStorage(typed);
     try {
@@ -293,7 +304,8 @@ export class SimSource implements Source {
   #keep(actions: readonly SimAction[], fromMs: number): void {
     this.#actions = actions;
     this.#reachedMs = fromMs;
-    for (const action of this.#awaited.keys()) if (!actions.includes(action)) this.#settle(action, failure('undone'));
+    const undone = failure(new LabError('CLOSED', 'undone'));
+    for (const action of this.#awaited.keys()) if (!actions.includes(action)) this.#settle(action, undone);
   }
 
   readonly #settle = (action: SimAction, outcome: Outcome): void => {
@@ -320,17 +332,37 @@ export class SimSource implements Source {
     // An action may have been dropped while the slice that performed it was under way.
     if (!this.#run.follows(this.#actions)) this.#seekingMs ??= this.#shown.nowMs;
     if (this.#seekingMs !== undefined) return this.#seekSlice(this.#seekingMs);
-    const typed = this.#typed.shift();
+    const [typed] = this.#typed;
     if (typed !== undefined) {
-      const action = { atMs: Math.min(Math.floor(this.#run.nowMs) + 1, LAST_MS), command: typed.command };
-      this.#keep([...this.#actions.filter(({ atMs }) => atMs <= this.#run.nowMs), action], action.atMs);
-      this.#awaited.set(action, typed);
-      await this.#advance(action.atMs, () => false);
+      await this.#begin(typed).finally(() => this.#typed.shift());
       return this.#report(0);
     }
     if (this.#skip !== undefined) return this.#skipSlice(this.#skip);
+    if (this.#isPaused && this.#owesFrame) this.#report(0);
     for (const resolve of this.#arrived.splice(0)) resolve();
     return this.#isPaused || this.#onChange === undefined ? this.#sleep(Infinity) : this.#playSlice();
+  }
+
+  /** Makes a typed command an action, unless it is refused. */
+  async #begin(typed: Typed): Promise<void> {
+    const { command } = typed;
+    const { nowMs, controls, trail } = this.#run;
+    const early = await earlyRefusalOf(await loadCommand(command), controls);
+    if (early !== undefined) return typed.resolve(early);
+    const action = { atMs: Math.min(Math.floor(nowMs) + 1, LAST_MS), command };
+    const withAction = (): readonly SimAction[] => [...this.#actions.filter(({ atMs }) => atMs <= nowMs), action];
+    let outcome: Outcome | undefined;
+    this.#awaited.set(action, { ...typed, resolve: (each) => (outcome = each) });
+    const stepCount = trail.steps.length;
+    const isAccepted = await this.#run.tentatively(async () => {
+      await this.#advance(action.atMs, () => false, withAction());
+      return outcome?.code === undefined || trail.steps.length > stepCount;
+    });
+    if (isAccepted) this.#keep(withAction(), action.atMs);
+    // The attempt was an event of this run, which must therefore be repeated.
+    else this.#seekingMs ??= nowMs;
+    if (outcome === undefined) this.#awaited.set(action, typed);
+    else typed.resolve(outcome);
   }
 
   async #seekSlice(toMs: number): Promise<void> {
@@ -398,8 +430,7 @@ export class SimSource implements Source {
     this.#pace = undefined;
   }
 
-  async #advance(untilMs: number, shouldStop: () => boolean): Promise<void> {
-    const actions = this.#actions;
+  async #advance(untilMs: number, shouldStop: () => boolean, actions = this.#actions): Promise<void> {
     await this.#run.advance(untilMs, actions, shouldStop, this.#settle, (action, text) =>
       this.#awaited.get(action)?.onOutput?.(text),
     );
@@ -413,7 +444,8 @@ export class SimSource implements Source {
 
   /** Asks for a frame, unless the last one is less than `spacingMs` old. */
   #report(spacingMs: number): void {
-    if (this.#clock.nowMs() - this.#changedMs < spacingMs) return;
+    this.#owesFrame = this.#clock.nowMs() - this.#changedMs < spacingMs;
+    if (this.#owesFrame) return;
     this.#onChange?.();
     this.#changedMs = this.#clock.nowMs();
   }

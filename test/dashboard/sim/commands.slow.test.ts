@@ -5,7 +5,7 @@ import { open, run } from './session.js';
 
 test('commands act and answer as in a lab, and bad ones are refused', async () => {
   const source = await open({ profile: 'fast' });
-  for (const [line, exitCode, output] of [
+  for (const [line, exitCode, output, code] of [
     ['hdfs haadmin -getAllServiceState', 0, /m1:9000 +active/],
     ['hdfs getconf -namenodes', 0, 'm1 m2'],
     ['hdfs fsck /', 0, 'is HEALTHY'],
@@ -18,11 +18,11 @@ test('commands act and answer as in a lab, and bad ones are refused', async () =
     ['hold safe-mode  --for 1s', 0, /safe/],
     ['writer stop --json', 0, /"name": "book"/],
     ['check --wait 60 --json', 0, /"name": "book"/],
-    ['kill nn9', 2, 'unknown target nn9'],
-    ['disk wipe jn1', 1, 'jn1 is running'],
+    ['kill nn9', 2, 'unknown target nn9', 'UNKNOWN_TARGET'],
+    ['disk wipe jn1', 1, 'jn1 is running', 'ALREADY_RUNNING'],
     ['hdfs dfs -put /etc/passwd /', 1, /local|file:/i],
   ])
-    expect(await run(source, line), line).toEqual({ exitCode, output: expect.stringMatching(output) });
+    expect(await run(source, line), line).toEqual({ exitCode, output: expect.stringMatching(output), code });
 
   const { actions } = source;
   for (const [line, output] of [

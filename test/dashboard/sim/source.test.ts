@@ -4,6 +4,7 @@ import { runScreen } from '../../../src/dashboard/screen.js';
 import { pictureOf } from '../../../src/dashboard/sim/picture.js';
 import { checkActions } from '../../../src/dashboard/sim/script.js';
 import { simServices } from '../../../src/dashboard/sim/services.js';
+import type { SimSource } from '../../../src/dashboard/sim/source.js';
 import { plainText } from '../../../src/dashboard/text.js';
 import { open, perform, play, run, screenOf, wait } from './session.js';
 
@@ -27,6 +28,71 @@ test('a frozen NameNode: skip, step back, undo, and act differently', async () =
   await play(source, 'undo');
   expect(source.actions).toEqual([]);
   expect(screenOf(source)).toMatch(/^SIMULATED 0:01\.000 .*● nn1 ACTIVE\nReadiness {2}ready/);
+});
+
+test.for([
+  ['kill active', 'NO_SUCH_ROLE_NOW', false],
+  ['net cut m1 m9', 'UNKNOWN_TARGET', false],
+  ['kill nn2 --power-loss', 'USAGE', false],
+  ['kill nn1', 'NOT_RUNNING', true],
+  ['heal f9', 'NOT_FOUND', true],
+  ['disk wipe jn1', 'ALREADY_RUNNING', true],
+] as const)('`%s` is refused, and leaves the run and its later actions', async ([line, code, isRepeated]) => {
+  const actions = [
+    ['kill', 'nn1'],
+    ['kill', 'jn2'],
+  ].map((command, index) => ({ atMs: 2000 + index * 11, command }));
+  let kills = 0;
+  const onEvent = ({ type }) => {
+    if (type === 'RoleKilled') kills++;
+  };
+  const source = await open({ actions, isWriting: true, onEvent });
+  await source.seek(3000);
+  const end = source.digest();
+  await source.seek(2010.5);
+  const state = () => [source.actions, source.time, source.digest(), screenOf(source)];
+  const [before, killsBefore] = [state(), kills];
+  expect(await run(source, line)).toMatchObject({ code });
+  expect(state()).toEqual(before);
+  expect(kills > killsBefore).toBe(isRepeated);
+  await play(source, 'end');
+  expect(source.digest()).toBe(end);
+});
+
+test('a listener that ignores rewinds gets each event once, although a command was refused', async () => {
+  const eventsOf = async (lines) => {
+    const events = [];
+    let source: SimSource | undefined;
+    source = await open({ onEvent: (event) => source && source.time.rewound === undefined && events.push(event) });
+    await perform(source, lines);
+    await source.seek(3000);
+    return events;
+  };
+  expect(await eventsOf(['kill nn1', 'kill nn1'])).toEqual(await eventsOf(['kill nn1']));
+});
+
+test('a command that fails after it has done something is an action', async () => {
+  const source = await open();
+  await run(source, 'kill jn1');
+  expect(await run(source, 'disk wipe jn1 jn2')).toMatchObject({ code: 'ALREADY_RUNNING' });
+  expect((await run(source, 'haadmin -failover nn1 nn9')).exitCode).not.toBe(0);
+  expect(source.actions.map(({ command }) => command[0])).toEqual(['kill', 'disk', 'haadmin']);
+});
+
+test('the last frame before a pause shows the time at which the run stopped', async () => {
+  // Each slice ends after a few steps, and most get no frame.
+  let nowMs = 0;
+  const clock = { nowMs: () => (nowMs += 4), after: () => ({ cancel() {} }) };
+  const source = await open({ clock, speed: Infinity, isWriting: true });
+  let shownMs = 0;
+  source.start(() => (shownMs = source.time.atMs));
+  for (let round = 0; round < 5; round++) {
+    source.play('toggle');
+    for (let turn = 0; turn < 7; turn++) await new Promise(setImmediate);
+    source.pause();
+    await source.arrived();
+    expect(shownMs).toBe(source.time.atMs);
+  }
 });
 
 test('the header keeps the label, the time and the speed on a small screen', async () => {
