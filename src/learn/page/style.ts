@@ -56,7 +56,9 @@ header button { margin-left: auto; }
 .lessons a { display: block; height: 100%; padding: 12px 16px 6px; font-size: 14px; }
 .lessons h2, .guide h2, .narration h2, dialog h2 { margin: 0 0 .3em; font-size: 17px; }
 .guide { max-width: 820px; }
-.guide section { margin: 16px 0; padding: 16px; }
+.guide section { margin: 16px 0; padding: 16px; scroll-margin-top: 68px; }
+/* Scrolling up to the header would lose the reader's place. */
+header:has(+ .guide) { position: sticky; top: 0; z-index: 1; background: var(--ground); }
 summary { padding: 6px 0; color: var(--wait); cursor: pointer; }
 
 .player {

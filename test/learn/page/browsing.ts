@@ -18,6 +18,20 @@ export async function press(page, ...keys) {
 /** Resolves when the playground has taken every input and finished every jump. */
 export const settled = (page) => expect.poll(() => page.getAttribute('.playground', 'aria-busy'), POLL).toBe('false');
 
+export async function click(page, ...selectors) {
+  for (const selector of selectors) {
+    await page.click(selector);
+    await settled(page);
+  }
+}
+
+/** Clicks a link, and resolves when the page has followed it. */
+export async function follow(page, selector) {
+  await page.evaluate('void (window.followed = new Promise((done) => (onhashchange = () => done())))');
+  await page.click(selector);
+  await page.evaluate('followed');
+}
+
 /** Sets a form control as a user would. */
 export const choose = (page, name, value) =>
   page.evaluate(`{

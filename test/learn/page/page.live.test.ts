@@ -37,7 +37,7 @@ describe.skipIf(chromium === undefined)('in a browser', () => {
     await press(page, 'Tab', 'Enter');
     await shows(page, 'h1:focus', 'step by step');
     await press(page, 'Tab', 'Enter');
-    await shows(page, 'h1', findLesson('znodes').title.en);
+    await shows(page, 'h1', listLessons()[0].title.en);
     await go(page, 'sync-trunc');
     const first = await textOf(page, 'main');
     const step = `document.querySelector('[name=forward]').click(); document.getAnimations().length`;

@@ -12,7 +12,7 @@ import { fragmentOf, sceneOf } from '../../../src/learn/page/scene-link.js';
 import { DEFAULT_SETTINGS } from '../../../src/learn/page/settings.js';
 import { draftedOf } from '../../../src/learn/page/worker/cluster.js';
 import { consoleOf } from '../../browser.js';
-import { choose, DESKTOP, go, PHONE, POLL, press, settled, shows, textOf } from './browsing.js';
+import { choose, click, DESKTOP, go, PHONE, POLL, press, settled, shows, textOf } from './browsing.js';
 
 const TALL = { viewport: { ...DESKTOP.viewport, height: 1400 } };
 const PAUSED = '#playground?version=2&seed=1&at=2000';
@@ -62,13 +62,6 @@ const inPage = async (page) => ({
 const focused = (page) =>
   page.evaluate(`(({ name, dataset, className }) => name ?? dataset.id ?? className)(document.activeElement)`);
 const hashOf = (page) => expect.poll(() => page.evaluate('location.hash'), POLL);
-
-async function click(page, ...selectors) {
-  for (const selector of selectors) {
-    await page.click(selector);
-    await settled(page);
-  }
-}
 
 /** Playwright's `click` considers a straight SVG line invisible, because its box has no area. */
 async function clickMiddle(page, selector) {

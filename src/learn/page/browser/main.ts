@@ -1,12 +1,14 @@
-/** The course page's script. The address selects the playground with the list, a scene, `#LESSON` or `#LESSON/STEP`. */
+/** The page's script. The address selects the playground with the list, a scene, `#LESSON` or `#LESSON/PLACE`. */
 import { otherLanguage, WORDS } from '../../player/words.js';
 import { LANGUAGES, type Language } from '../../types.js';
 import type { Course, PageLesson } from '../data.js';
 import { excerpt, FragmentError, isSceneFragment, sceneOf } from '../scene-link.js';
+import { takeAddress } from './address.js';
 import { button, html, keepingFocus, lessonHash, LIST_HASH } from './dom.js';
 import { Player } from './player.js';
 import { Playground, type Phrase } from './playground/playground.js';
 import { PLAYGROUND_WORDS } from './playground/words.js';
+import { saveSection, showSection } from './progress.js';
 import { recall, remember } from './storage.js';
 import { guide, lessonList } from './texts.js';
 
@@ -48,7 +50,11 @@ function draw(): void {
 function switchLanguage(): void {
   language = otherLanguage(language);
   remember('language', language);
+  // The page is shorter while it is redrawn.
+  const top = scrollY;
   keepingFocus(draw);
+  scrollTo(0, top);
+  if (lesson?.kind === 'live') showSection(lesson.id);
 }
 
 /** Loads the scene that the address names, if any. Returns what is wrong with the address. */
@@ -65,16 +71,17 @@ function followAddress(fragment: string): Phrase | undefined {
 }
 
 function route(): void {
-  const [hash, step] = location.hash.split('/');
+  const [hash, ...place] = takeAddress().split('/');
   const index = course.lessons.findIndex(({ id }) => lessonHash(id) === hash);
   lesson = course.lessons[index];
   player?.pause();
-  player = lesson?.kind === 'simulated' ? new Player(lesson, course.lessons[index + 1], Number(step) - 1) : undefined;
+  player = lesson?.kind === 'simulated' ? new Player(lesson, course.lessons[index + 1], place.join('/')) : undefined;
   document.querySelector('dialog')?.close();
   playground.arrive(lesson === undefined, lesson ? undefined : followAddress(location.hash));
   draw();
   scrollTo(0, 0);
-  if (location.hash === LIST_HASH) showList();
+  if (lesson?.kind === 'live') showSection(lesson.id);
+  else if (location.hash === LIST_HASH) showList();
   else if (course.isSelection && lesson === undefined && location.hash !== '') playground.element.scrollIntoView();
 }
 
@@ -102,6 +109,7 @@ addEventListener(
   ({ target }) => target instanceof HTMLAnchorElement && target.href === location.href && route(),
 );
 addEventListener('keydown', onKey);
+addEventListener('scroll', () => lesson?.kind === 'live' && saveSection(lesson.id));
 addEventListener('resize', () => player?.show(language));
 // A clicked button would keep the focus, and take Space and Enter away from the player.
 addEventListener('click', ({ detail, target }) => detail > 0 && target instanceof HTMLButtonElement && target.blur());

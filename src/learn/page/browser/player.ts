@@ -15,10 +15,11 @@ import { lessonTrack, slideOf, type Track } from '../../player/state.js';
 import { WORDS } from '../../player/words.js';
 import type { Language, WhatIfChoice } from '../../types.js';
 import type { Listing, SimulatedLesson } from '../data.js';
+import { replaceAddress } from './address.js';
 import { drawDiagram, moveFocus } from './diagram.js';
 import { button, html, lessonHash, paragraph, prefersStillness } from './dom.js';
 import { drawNodes } from './nodes.js';
-import { remember } from './storage.js';
+import { placeOf, progressIn, saveProgress } from './progress.js';
 import { endingText, openFields, questionText, stepText } from './texts.js';
 import { branchTitle, openWhatIfs, playWhatIfs } from './what-ifs.js';
 
@@ -31,7 +32,7 @@ export class Player {
   #track: Track;
   /** The what-if that is being simulated. Any move abandons it. */
   #pending: WhatIfChoice | undefined;
-  #answers: Answers = {};
+  #answers: Answers;
   #isPlaying = false;
   #speed = 1;
   #timer: number | undefined;
@@ -53,11 +54,16 @@ export class Player {
   };
   readonly element: HTMLElement;
 
-  constructor(lesson: SimulatedLesson, next: Listing | undefined, step: number) {
+  /** If the lesson has no such `place`, it continues where the reader left it. */
+  constructor(lesson: SimulatedLesson, next: Listing | undefined, place: string) {
     this.#lesson = lesson;
     this.#next = next;
     const slides = slidesOf(lesson.run);
-    this.#track = { run: lesson.run, slides, position: positionOf(slides, step) };
+    const saved = progressIn(lesson);
+    const positions = [place, saved.place].map((each) => slides.findIndex((slide) => placeOf(slide) === each));
+    this.#track = { run: lesson.run, slides, position: positions.find((each) => each >= 0) ?? 0 };
+    this.#answers = saved.answers;
+    saveProgress(lesson, this.#slide, this.#answers);
     this.#slider.addEventListener('input', () => this.#seek(this.#slider.valueAsNumber));
     const timeline = html('div', { class: 'timeline' }, this.#slider, this.#counter);
     const controls = html('nav', { class: 'controls' }, ...Object.values(this.#buttons), timeline, this.#keys);
@@ -180,11 +186,12 @@ export class Player {
     const { slides, branch } = this.#track;
     this.#pending = undefined;
     this.#track = { ...this.#track, position: Math.max(branch?.start ?? 0, Math.min(position, slides.length - 1)) };
-    const { kind, index } = this.#slide;
+    const { index } = this.#slide;
     if (this.#position === slides.length - 1) this.#isPlaying = false;
-    if (kind === 'ending') remember(`completed:${this.#lesson.id}`, 'yes');
     this.#draw(index === before + 1 && !prefersStillness());
-    if (branch === undefined) history.replaceState(null, '', `${lessonHash(this.#lesson.id)}/${index + 1}`);
+    if (branch !== undefined) return;
+    saveProgress(this.#lesson, this.#slide, this.#answers);
+    replaceAddress(`${lessonHash(this.#lesson.id)}/${placeOf(this.#slide)}`);
   }
 
   #text(): HTMLElement {

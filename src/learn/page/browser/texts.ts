@@ -6,21 +6,33 @@ import { WORDS } from '../../player/words.js';
 import type { Language, Question, Step } from '../../types.js';
 import type { Listing, PageLesson, SimulatedLesson } from '../data.js';
 import { button, commandBlock, html, lessonHash, LIST_HASH, paragraph, prose } from './dom.js';
+import { progressIn } from './progress.js';
 import { recall } from './storage.js';
+
+/** The step at which a lesson continues, unless that is its start or its ending. */
+function placeLabel(lesson: PageLesson, language: Language): HTMLElement | undefined {
+  if (lesson.kind === 'live') return undefined;
+  const { place = '' } = progressIn(lesson);
+  const step = Number.parseInt(place, 10);
+  if (!(step > 1) || place.endsWith('/ending')) return undefined;
+  return html('span', { class: 'soft' }, ` · ${WORDS[language].step(step, lesson.run.steps.length)}`);
+}
 
 export function lessonList(lessons: readonly PageLesson[], language: Language): HTMLElement {
   const words = WORDS[language];
-  const cards = lessons.map(({ id, kind, title, summary }, index) =>
-    html(
+  const cards = lessons.map((lesson, index) => {
+    const { id, kind, title, summary } = lesson;
+    return html(
       'a',
       { href: lessonHash(id) },
       html('code', {}, `${index + 1} · ${id}`),
       kind === 'live' && html('span', { class: 'wait' }, ` · ${words.live}`),
       recall(`completed:${id}`) && html('span', { class: 'good' }, ` ✓ ${words.completed}`),
+      placeLabel(lesson, language),
       html('h2', {}, title[language]),
       paragraph(summary[language], 'soft'),
-    ),
-  );
+    );
+  });
   const list = html('ol', { class: 'lessons' }, ...cards.map((card) => html('li', {}, card)));
   const heading = html('h1', { tabindex: -1 }, words.course);
   return html('section', { class: 'home' }, heading, paragraph(words.courseIntro, 'soft'), list);
