@@ -27,8 +27,8 @@ header:has(.intro) { max-width: none; }
 .stage {
   display: grid; gap: .45em .6em; height: calc(100dvh - 60px); min-height: 560px; padding-bottom: .5em;
   font-size: clamp(13px, min(1.15vw, 2.05vh), 48px);
-  grid-template: "status status" auto "faults result" auto "hosts phases" minmax(0, 1fr)
-    "time sharing" auto / minmax(0, 1fr) 28.5em;
+  grid-template: "status status" auto "faults reports" auto "hosts reports" minmax(0, 1fr)
+    "time reports" auto / minmax(0, 1fr) 28.5em;
 }
 .status {
   grid-area: status; margin: -.3em 0 0; overflow: hidden; line-height: 1.9em; text-overflow: ellipsis;
@@ -40,11 +40,14 @@ header:has(.intro) { max-width: none; }
 .faults { grid-area: faults; }
 .playground .faults .primary { border-color: var(--bad); background: var(--bad); font-weight: 600; }
 .playground .faults [name=heal] { border-color: var(--good); color: var(--good); }
-.result {
-  grid-area: result; align-content: center; height: 0; min-height: 100%; margin: 0; overflow: auto;
-  font: max(.68em, 11px)/1.25 var(--mono); white-space: pre-line;
+.reports { grid-area: reports; display: flex; flex-direction: column; gap: .45em; min-height: 0; }
+/* A long result takes its room from the phases. It stays on the screen while any control of the stage does. */
+.result { position: sticky; top: 4px; z-index: 1; display: grid; flex: none; min-height: max(2em, 30px); margin: 0; }
+.result > span {
+  align-content: center; padding: .25em .6em; border-radius: 8px; font-size: max(.72em, 12px); line-height: 1.2;
+  background: color-mix(in srgb, currentColor 12%, var(--card));
 }
-.sharing { grid-area: sharing; }
+.result code { display: inline-block; color: var(--ink); white-space: pre-line; }
 .hosts { grid-area: hosts; display: flex; flex-direction: column; }
 .playground .hosts { padding: .5em .6em .2em; }
 .tools {
@@ -60,7 +63,7 @@ header:has(.intro) { max-width: none; }
 .time-bar .clock { min-width: 10ch; font-family: var(--mono); }
 
 .playground .phases {
-  grid-area: phases; display: flex; flex-direction: column; padding: .6em .8em; overflow: auto; line-height: 1.28;
+  display: flex; flex: auto; flex-direction: column; padding: .6em .8em; overflow: auto; line-height: 1.28;
 }
 .phases h2 { display: flex; justify-content: space-between; gap: .6em; margin: 0 0 .45em; font-size: 1.15em; }
 .phases .length { font-variant-numeric: tabular-nums; white-space: nowrap; }
@@ -112,7 +115,9 @@ header:has(.intro) { max-width: none; }
 .picture .caption { fill: var(--soft); font-size: 11.5px; text-anchor: start; }
 .picture .caption.name { fill: var(--ink); font-size: 14.5px; }
 .picture [role=button] { outline: none; cursor: pointer; }
-.picture :is(text, .frame, .wire, .cross, .traffic, .calls, .awaiting, .countdown) { pointer-events: none; }
+.picture :is(text, .frame, .wire, .cross, .traffic, .calls, .awaiting, [data-aside]) { pointer-events: none; }
+/* What hides a link also takes its clicks. */
+.picture :is(.countdown .frame, .call rect) { pointer-events: auto; }
 .host .frame { fill: var(--ground); stroke: var(--line); stroke-width: .7; }
 .host .target { fill: transparent; }
 .host:not(.bad) { color: var(--soft); }
@@ -206,9 +211,12 @@ header:has(.intro) { max-width: none; }
   .faults, .time-bar, .sharing { flex-wrap: wrap; font-size: 13px; }
   .playground :is(button, select) { min-height: 40px; }
   .playground .faults button { flex-basis: 30%; padding: 0 4px; }
-  .result { height: 2.5em; min-height: 0; margin: -4px 0; }
+  .reports { display: contents; }
+  .result { min-height: 38px; margin: -2px 0; }
+  .result > span { font-size: 13px; }
   .playground .hosts { padding: 6px; }
-  .stage > :is(.hosts, .phases, .sharing) { order: 1; }
+  .time-bar { order: 1; }
+  .stage :is(.hosts, .phases, .sharing) { order: 2; }
   .picture { flex: none; height: 520px; }
   .time-bar > button { flex: auto; padding: 4px; }
   .time-bar [name=toggle] { min-width: 52px; }

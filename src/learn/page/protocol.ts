@@ -53,15 +53,27 @@ export interface View {
   readonly digest: string;
   /** The number of inputs that this view reflects. */
   readonly inputs: number;
+  /** The command of one of them has not begun yet. */
+  readonly hasQueued: boolean;
 }
+
+/** Why an input had no effect, or why its command failed. The page has a sentence for each. */
+export type Failure =
+  | 'noActive'
+  | 'noLeader'
+  | 'noFailover'
+  | 'notRunning'
+  | 'noFault'
+  | 'exited'
+  | 'tooManyActions'
+  | 'nothingToSave'
+  | 'other';
 
 export type Report =
   | { readonly type: 'run'; readonly run: Run }
   | { readonly type: 'view'; readonly view: View }
-  /** The outcome of a `run` or `failover` input. */
-  | { readonly type: 'result'; readonly ok: boolean; readonly text: string }
-  /** A `failover` input found no active NameNode, or no standby. */
-  | { readonly type: 'noFailover' }
+  /** The outcome of a `run`, `failover` or `drill` input. `text` is a command line and its output, in English. */
+  | { readonly type: 'result'; readonly failure?: Failure; readonly text: string }
   | { readonly type: 'drill'; readonly file: string; readonly text: string }
   /** `refused`: the scene cannot be opened. */
   | { readonly type: 'refused' | 'failed'; readonly message: string };

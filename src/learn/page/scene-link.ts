@@ -12,7 +12,10 @@ export interface PlaygroundScene {
   /** The writer runs from the start. Otherwise only an action starts it. */
   readonly isWriting: boolean;
   readonly actions: readonly SimAction[];
-  /** The scene opens paused at this time. Without it, the scene plays from just before its first action. */
+  /**
+   * The scene opens paused at this time. Without it, the scene plays from just before its first action. It has a
+   * fraction if time stopped at an event, because the next event may be in the same millisecond.
+   */
   readonly atMs?: number | undefined;
 }
 
@@ -44,7 +47,7 @@ export function fragmentOf({ settings, isWriting, actions, atMs }: PlaygroundSce
     `version=${isWriting ? VERSION : 1}`,
     ...changed.map((name) => `${name}=${settings[name]}`),
     ...actions.map((action) => `do=${[action.atMs, ...action.command.map(encoded)].join('+')}`),
-    ...(atMs === undefined ? [] : [`at=${Math.ceil(atMs)}`]),
+    ...(atMs === undefined ? [] : [`at=${atMs}`]),
   ];
   return `${PREFIX}?${parts.join('&')}`;
 }
@@ -54,6 +57,14 @@ function wholeNumber(name: string, text: string, min: number, max: number): numb
   throw new FragmentError(
     `${name} must be a whole number from ${min} to ${max}, but is "${excerpt(text)}".`,
     `${name} 必须是 ${min} 到 ${max} 之间的整数，实际为“${excerpt(text)}”。`,
+  );
+}
+
+function timeOf(text: string): number {
+  if (/^\d+(\.\d+)?$/.test(text) && Number(text) <= LAST_MS) return Number(text);
+  throw new FragmentError(
+    `at must be a number from 0 to ${LAST_MS}, but is "${excerpt(text)}".`,
+    `at 必须是 0 到 ${LAST_MS} 之间的数，实际为“${excerpt(text)}”。`,
   );
 }
 
@@ -104,7 +115,7 @@ export function sceneOf(fragment: string): PlaygroundScene {
   for (const part of fragment.slice(PREFIX.length + 1).split('&')) {
     const [, name = '', value = ''] = /^([^=]*)=?(.*)$/s.exec(part) ?? [];
     if (name === 'do') actions.push(actionOf(value, actions.at(-1)?.atMs ?? 0));
-    else if (name === 'at') atMs = wholeNumber(name, value, 0, LAST_MS);
+    else if (name === 'at') atMs = timeOf(value);
     else if (Object.hasOwn(SETTINGS, name)) {
       const { min, max } = SETTINGS[name as SettingName];
       settings[name as SettingName] = wholeNumber(name, value, min, max);

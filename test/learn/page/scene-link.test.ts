@@ -81,6 +81,11 @@ test.each(['', '=', '=0', '=-1', '=1.5', '=2x', '=1e3', `=${'9'.repeat(400)}`])(
   },
 );
 
+test('a time between two milliseconds survives the address bar exactly', () => {
+  const scene = { ...DEFAULT_SCENE, atMs: 73_000 + Math.PI };
+  expect(sceneOf(fragmentOf(scene))).toEqual(scene);
+});
+
 test('any words survive the address bar', () => {
   const ascii = Array.from({ length: 128 }, (_, code) => String.fromCharCode(code));
   const scene = { ...DEFAULT_SCENE, actions: [{ atMs: 5, command: ['kill', '', '%41', '节点😀', ...ascii] }] };
@@ -91,7 +96,9 @@ test.each([
   ['seed=x', 'seed must be a whole number from 0 to 2147483647, but is "x".'],
   ['nameNodes=1', 'nameNodes must be a whole number from 2 to 5'],
   ['tickTime=1e3', 'tickTime must be a whole number from 100 to 10000'],
-  ['at=99999999999', 'at must be a whole number from 0 to 86399999'],
+  ['at=99999999999', 'at must be a number from 0 to 86399999'],
+  ['at=1e3', 'at must be a number'],
+  ['at=5.', 'at must be a number'],
   ['constructor=1', 'There is no setting "constructor".'],
   ['do=5', '"5" is not a time and a command'],
   ['do=5+kill+%E0', '"5+kill+%E0" is not a time and a command'],

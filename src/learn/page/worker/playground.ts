@@ -1,8 +1,9 @@
 /** The playground's half in the worker: the simulated dashboard, with a painter that reports to the page. */
 import { basename } from 'node:path';
+import { hasCode } from '../../../base/errors.js';
 import { commandText, failoverCommand, resultLine } from '../../../dashboard/commands.js';
 import { runScreen, type Painter, type PainterListener } from '../../../dashboard/screen.js';
-import { failure } from '../../../dashboard/sim/context.js';
+import type { Outcome } from '../../../dashboard/sim/context.js';
 import { pictureOf } from '../../../dashboard/sim/picture.js';
 import { prepare } from '../../../dashboard/sim/program.js';
 import type { SimAction } from '../../../dashboard/sim/script.js';
@@ -10,7 +11,7 @@ import { simServices } from '../../../dashboard/sim/services.js';
 import { SimSource, SPEEDS } from '../../../dashboard/sim/source.js';
 import type { Size } from '../../../dashboard/state.js';
 import type { Line } from '../../../dashboard/text.js';
-import type { Input, OpenRequest, Report } from '../protocol.js';
+import type { Failure, Input, OpenRequest, Report } from '../protocol.js';
 import type { PlaygroundScene } from '../scene-link.js';
 import { cellsOf } from './cells.js';
 import { draftedOf, drillHeaderOf } from './cluster.js';
@@ -19,6 +20,25 @@ import { draftedOf, drillHeaderOf } from './cluster.js';
 const LEAD_IN_MS = 2000;
 /** Most phases take milliseconds. This is the time for reading the sentence of each. */
 const READING_MS = 2000;
+
+/** Covers the commands of the page's buttons and picture. Typed commands report to the dashboard. */
+function failureOf(command: readonly string[], { code }: Outcome): Failure {
+  switch (code) {
+    case 'NO_SUCH_ROLE_NOW':
+      return command.includes('zk-leader') ? 'noLeader' : 'noActive';
+    case 'NOT_RUNNING':
+      return 'notRunning';
+    case 'NOT_FOUND':
+      return 'noFault';
+    case 'ROLE_DIED':
+      return 'exited';
+    // These commands are well formed, so only the limit of actions rejects them.
+    case 'USAGE':
+      return 'tooManyActions';
+    default:
+      return 'other';
+  }
+}
 
 export class Playground implements Painter {
   readonly #source: SimSource;
@@ -91,6 +111,7 @@ export class Playground implements Painter {
       speeds: SPEEDS,
       digest: source.digest(),
       inputs: this.#inputs,
+      hasQueued: source.hasQueued,
     };
     this.#reportedActions = actions;
     this.#report({ type: 'view', view });
@@ -121,7 +142,7 @@ export class Playground implements Painter {
       case 'failover': {
         const command = failoverCommand(source.scene('Overview').history, undefined);
         if (typeof command !== 'string') return this.#run(command);
-        return this.#report({ type: 'noFailover' });
+        return this.#report({ type: 'result', failure: 'noFailover', text: '' });
       }
       case 'play':
         return source.play(input.play);
@@ -135,7 +156,8 @@ export class Playground implements Painter {
         try {
           this.#save('playground.yaml');
         } catch (error) {
-          this.#report({ type: 'result', ok: false, text: failure(error).output });
+          if (!hasCode(error, 'USAGE')) throw error;
+          this.#report({ type: 'result', failure: 'nothingToSave', text: '' });
         }
     }
   }
@@ -148,9 +170,13 @@ export class Playground implements Painter {
   }
 
   async #run(command: readonly string[]): Promise<void> {
-    const { exitCode, output } = await this.#source.run(command);
-    const ok = exitCode === 0;
-    const line = ok ? resultLine(command, output) : output.trim();
-    this.#report({ type: 'result', ok, text: `${commandText(command)}${line === undefined ? '' : `: ${line}`}` });
+    const outcome = await this.#source.run(command);
+    // The learner has removed the action, and needs no report of it.
+    if (outcome.code === 'CLOSED') return;
+    const failure = outcome.exitCode === 0 ? undefined : failureOf(command, outcome);
+    const line =
+      failure === 'other' ? outcome.output.trim() : failure ? undefined : resultLine(command, outcome.output);
+    const text = `${commandText(command)}${line === undefined ? '' : `: ${line}`}`;
+    this.#report({ type: 'result', text, ...(failure && { failure }) });
   }
 }

@@ -2,7 +2,7 @@
 import { durationText } from '../../../../base/duration.js';
 import { covers, type Place } from '../../../../base/fault-parties.js';
 import type { Picture } from '../../../../dashboard/sim/picture.js';
-import { linkUseOf } from '../../link-use.js';
+import { linkUseOf, type LinkUse } from '../../link-use.js';
 import type { PictureHost, PictureRole } from './layout.js';
 import type { PlaygroundWords } from './words.js';
 
@@ -18,6 +18,8 @@ export interface Look {
   readonly verb: keyof PlaygroundWords['verbs'];
   readonly command: readonly string[];
 }
+
+export type LinkTone = LinkUse | 'bad' | 'wait';
 
 type Links = Picture['links'];
 
@@ -64,7 +66,11 @@ export function roleLook(picture: Picture, role: PictureRole, tool: Tool, words:
   return { tone: tone + marks, name, state, detail, verb: tool, command };
 }
 
-export function linkLook(picture: Picture, ids: readonly [string, string], words: PlaygroundWords): Look {
+export function linkLook(
+  picture: Picture,
+  ids: readonly [string, string],
+  words: PlaygroundWords,
+): Look & { readonly tone: LinkTone } {
   const { hosts, links } = picture;
   const [a, b] = ids.map((role) => ({
     role,

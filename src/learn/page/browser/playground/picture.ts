@@ -2,6 +2,7 @@
 import type { Picture } from '../../../../dashboard/sim/picture.js';
 import type { Language } from '../../../types.js';
 import { html, setText, svg } from '../dom.js';
+import { aimedAt, type DrawnLink } from './aim.js';
 import { ClientLines } from './client-lines.js';
 import { Countdown } from './countdown.js';
 import { setFittedText } from './fitted-text.js';
@@ -28,12 +29,17 @@ export class HostPicture {
   readonly #countdown = new Countdown();
   readonly #traffic = new Traffic();
   #parts = new Map<string, Part>();
+  #links: readonly (DrawnLink & { readonly id: string })[] = [];
   #drawn: { readonly key: string; readonly layout: Layout } | undefined;
   /** The part that is the tab stop. */
   #current = 'nn1';
 
   constructor(onCommand: (command: readonly string[]) => void) {
     this.#onCommand = onCommand;
+    // A picture that is redrawn under a resting pointer gets only `pointerover`.
+    for (const type of ['pointermove', 'pointerover'] as const)
+      this.element.addEventListener(type, (event) => event.pointerType !== 'touch' && this.#mark(this.#aim(event)));
+    this.element.addEventListener('pointerleave', () => this.#mark(undefined));
   }
 
   show(picture: Picture, tool: Tool, room: Size, language: Language): void {
@@ -48,7 +54,11 @@ export class HostPicture {
       this.#update(host.name, hostLook(picture, host, words), words);
       for (const role of host.roles) this.#update(role.id, roleLook(picture, role, tool, words), words);
     }
-    for (const link of layout.links) this.#update(link.join('-'), linkLook(picture, link, words), words);
+    this.#links = layout.links.map((ends) => {
+      const [id, look] = [ends.join('-'), linkLook(picture, ends, words)];
+      this.#update(id, look, words);
+      return { id, tone: look.tone, route: routeOf(layout, ...ends) ?? [] };
+    });
     this.#update(CLIENT, clientLook(picture, words), words);
     this.#clientLines.show(picture, layout, words);
     this.#countdown.show(picture, layout, NARRATION_WORDS[language]);
@@ -92,21 +102,41 @@ export class HostPicture {
     const title = svg('title');
     const element = svg('g', { role: 'button', tabindex: -1, 'data-id': id }, title, ...shape.children);
     const part: Part = { ...shape, element, title };
-    const activate = (): void => part.look && this.#onCommand(part.look.command);
-    element.addEventListener('click', () => {
-      this.#select(id, false);
-      activate();
+    element.addEventListener('click', (event) => {
+      // A click that no pointer made, such as a screen reader's, has no position.
+      const meant = (shape.kind === 'link' && event.detail > 0 && this.#aim(event)) || id;
+      this.#select(meant, meant !== id);
+      this.#activate(meant);
     });
     element.addEventListener('keydown', (event) => {
       const ids = [...this.#parts.keys()];
       const step = STEPS[event.key];
       if (step !== undefined) this.#select(ids.at((ids.indexOf(id) + step) % ids.length) ?? id, true);
-      else if (event.key === 'Enter' || event.key === ' ') activate();
+      else if (event.key === 'Enter' || event.key === ' ') this.#activate(id);
       else return;
       event.preventDefault();
     });
     this.#parts.set(id, part);
     return element;
+  }
+
+  #activate(id: string): void {
+    const look = this.#parts.get(id)?.look;
+    if (look !== undefined) this.#onCommand(look.command);
+  }
+
+  /** Returns the link that a click here would mean. */
+  #aim({ clientX, clientY }: MouseEvent): string | undefined {
+    const toScreen = this.element.querySelector('svg')?.getScreenCTM();
+    if (!toScreen || this.#drawn === undefined) return undefined;
+    const point = new DOMPoint(clientX, clientY).matrixTransform(toScreen.inverse());
+    return aimedAt(point, this.#links, this.#drawn.layout)?.id;
+  }
+
+  /** The other links let the pointer through, so that the highlight and the tooltip are those of the aimed one. */
+  #mark(aimed: string | undefined): void {
+    for (const { id } of this.#links)
+      this.#parts.get(id)?.element.toggleAttribute('data-aside', aimed !== undefined && id !== aimed);
   }
 
   #select(id: string, takesFocus: boolean): void {

@@ -36,6 +36,14 @@ const ADDRESS_DELAY_MS = 150;
 /** A message that follows the language. */
 export type Phrase = (words: PlaygroundWords, language: Language) => string;
 
+/** What came of the learner's last input. */
+interface Result {
+  readonly tone: 'good' | 'bad';
+  readonly sentence: Phrase;
+  /** A command line and its output. */
+  readonly code?: string;
+}
+
 export class Playground {
   readonly element = html('section', { class: 'playground' });
   readonly #texts: ClusterTexts;
@@ -56,6 +64,7 @@ export class Playground {
   #scene = DEFAULT_SCENE;
   #session: Session | undefined;
   #problem: Phrase | undefined;
+  #told: Result | undefined;
   #tool: Tool = 'kill';
   #room: Size = { width: 0, height: 0 };
   /** The address follows the scene only after the learner has done something. */
@@ -78,7 +87,7 @@ export class Playground {
     this.#session?.stop();
     this.#session = undefined;
     this.#scene = scene;
-    this.#result.replaceChildren();
+    this.#tell(undefined);
   }
 
   /** Called when the address changes. A scene is paused while it is out of view. */
@@ -99,6 +108,7 @@ export class Playground {
     if (this.#session === undefined) this.#session = new Session(request, (report) => this.#onReport(report));
     else this.#session.send({ type: 'resize', size: request.size });
     this.#listActions();
+    this.#tell(this.#told);
     this.#draw();
   }
 
@@ -115,7 +125,7 @@ export class Playground {
 
   #act(input: Input): void {
     this.#ownsAddress = true;
-    this.#result.replaceChildren();
+    this.#tell(undefined);
     this.#session?.send(input);
     this.element.ariaBusy = 'true';
   }
@@ -131,13 +141,19 @@ export class Playground {
 
   #onReport(report: Report): void {
     if (report.type === 'view' && report.view.actions !== undefined) this.#listActions();
-    if (report.type === 'result') this.#tell(`${report.ok ? '✓' : '✕'} ${report.text}`, report.ok ? 'good' : 'bad');
-    if (report.type === 'noFailover') this.#tell(`✕ ${this.#words.noFailover}`, 'bad');
+    if (report.type === 'result') {
+      const { failure, text: code } = report;
+      this.#tell({
+        tone: failure ? 'bad' : 'good',
+        sentence: (words) => (failure ? words.failures[failure] : ''),
+        code,
+      });
+    }
     if (report.type === 'failed') this.#problem = (words) => `${words.failed} ${report.message}`;
     if (report.type === 'refused') this.#refuse(report.message);
     if (report.type === 'drill') {
       downloadDrill(report.file, report.text);
-      this.#tell(this.#words.downloaded(shellWord(report.file)), 'good');
+      this.#tell({ tone: 'good', sentence: (words) => words.downloaded(shellWord(report.file)) });
     }
     // On a slow device, views can arrive faster than they are drawn. Only the latest one matters.
     this.#drawTimer ??= window.setTimeout(() => {
@@ -155,8 +171,13 @@ export class Playground {
     if (this.element.isConnected) this.show(this.#language);
   }
 
-  #tell(text: string, tone: 'good' | 'bad'): void {
-    this.#result.replaceChildren(html('span', { class: tone }, text));
+  #tell(result: Result | undefined): void {
+    this.#told = result;
+    this.#result.replaceChildren();
+    if (result === undefined) return;
+    const { tone, sentence, code } = result;
+    const text = [tone === 'good' ? '✓' : '✕', sentence(this.#words, this.#language)].filter(Boolean).join(' ');
+    this.#result.append(html('span', { class: tone }, `${text} `, Boolean(code) && html('code', {}, code)));
   }
 
   #draw(): void {
@@ -208,7 +229,7 @@ export class Playground {
     );
     const share = async (): Promise<void> => {
       const outcome = await copyLink(this.#session?.scene ?? this.#scene);
-      this.#tell(words[outcome], outcome === 'copied' ? 'good' : 'bad');
+      this.#tell({ tone: outcome === 'copied' ? 'good' : 'bad', sentence: (each) => each[outcome] });
     };
     const keeping = [
       button({ name: 'link' }, () => void share(), words.copyLink),
@@ -232,11 +253,15 @@ export class Playground {
         { class: 'stage' },
         html('p', { class: 'status', role: 'status' }, this.#status, ' ', this.#now, ' ', this.#hint),
         html('div', { class: 'faults buttons', role: 'group', 'aria-label': words.faults }, ...faults),
-        this.#result,
         card('hosts', this.#picture.element, this.#toolChoice()),
         this.#timeBar.element,
-        this.#narration.element,
-        html('div', { class: 'sharing buttons' }, ...keeping),
+        html(
+          'div',
+          { class: 'reports' },
+          this.#result,
+          this.#narration.element,
+          html('div', { class: 'sharing buttons' }, ...keeping),
+        ),
       ),
       html(
         'div',

@@ -50,6 +50,22 @@ export function routeOf(layout: Layout, fromId: string, toId: string): Route | u
 
 export const pathOf = (route: Route): string => `M${route.map(({ x, y }) => `${x} ${y}`).join('L')}`;
 
+/** Where a cut link has its cross: between two hosts, where it cannot seem to cut a link within one. */
+export function crossOn(route: Route, { column }: Layout): Point {
+  const span = Math.abs(pointOn(route, 1).x - pointOn(route, 0).x);
+  return pointOn(route, Math.min(0.5, column / 2 / span));
+}
+
+export function distanceTo(route: Route, { x, y }: Point): number {
+  const distances = route.slice(1).map((to, index) => {
+    const from = route[index] ?? to;
+    const [dx, dy] = [to.x - from.x, to.y - from.y];
+    const share = Math.max(0, Math.min(((x - from.x) * dx + (y - from.y) * dy) / (dx ** 2 + dy ** 2 || 1), 1));
+    return Math.hypot(from.x + dx * share - x, from.y + dy * share - y);
+  });
+  return Math.min(...distances);
+}
+
 /** The point at that share of the route's length, with the direction there in degrees. */
 export function pointOn(route: Route, part: number): Point & { readonly angle: number } {
   const segments = route.slice(1).map((to, index) => {

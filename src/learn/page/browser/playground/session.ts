@@ -25,13 +25,13 @@ export class Session {
   /** Has a time only while it is paused. */
   get scene(): PlaygroundScene {
     const time = this.view?.picture.time;
-    if (time === undefined || time.seekingMs !== undefined) return { ...this.#opened, actions: this.actions };
-    return { ...this.#opened, actions: this.actions, atMs: time.paused ? time.atMs : undefined };
+    if (time === undefined) return { ...this.#opened, actions: this.actions };
+    return { ...this.#opened, actions: this.actions, atMs: time.paused ? (time.seekingMs ?? time.atMs) : undefined };
   }
 
   /** Whether the view reflects every input. */
   get isCurrent(): boolean {
-    return this.view?.inputs === this.#inputs;
+    return this.view?.inputs === this.#inputs && !this.view.hasQueued;
   }
 
   send(input: Input): void {

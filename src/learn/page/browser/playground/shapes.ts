@@ -3,7 +3,7 @@ import { svg } from '../dom.js';
 import { setFittedText } from './fitted-text.js';
 import { HOST_TITLE_HEIGHT, type Box, type Layout } from './layout.js';
 import type { Look } from './parts.js';
-import { pathOf, pointOn, type Route } from './routes.js';
+import { crossOn, pathOf, type Route } from './routes.js';
 
 export const KIND_NAMES = {
   zookeeper: 'ZooKeeper',
@@ -83,11 +83,9 @@ export function clientShape(box: Box, { isNarrow }: Layout): Shape {
   };
 }
 
-export function linkShape(route: Route, { column }: Layout): Shape {
+export function linkShape(route: Route, layout: Layout): Shape {
   const d = pathOf(route);
-  // The cross goes between two hosts, where it cannot seem to cut a link within one.
-  const span = Math.abs(pointOn(route, 1).x - pointOn(route, 0).x);
-  const { x, y } = pointOn(route, Math.min(0.5, column / 2 / span));
+  const { x, y } = crossOn(route, layout);
   const cross = svg('path', { class: 'cross', d: `M${x - 4} ${y - 4}l8 8m0-8-8 8` });
   return { kind: 'link', children: [svg('path', { class: 'target', d }), svg('path', { class: 'wire', d }), cross] };
 }

@@ -1,12 +1,13 @@
 /** Takes a scene out of the page: into the address bar, the clipboard or a file. */
 import { fragmentOf, LONGEST_FRAGMENT, type PlaygroundScene } from '../../scene-link.js';
+import { replaceAddress } from '../address.js';
 import { html } from '../dom.js';
 
 /** Returns false, and leaves the address, if the scene is too long for a link. */
 export function showInAddress(scene: PlaygroundScene): boolean {
   const fragment = fragmentOf(scene);
   if (fragment.length > LONGEST_FRAGMENT) return false;
-  if (fragment !== location.hash) history.replaceState(null, '', fragment);
+  replaceAddress(fragment);
   return true;
 }
 

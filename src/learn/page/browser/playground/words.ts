@@ -1,5 +1,6 @@
 /** The playground's own texts. The dashboard, commands and protocol names stay in English. */
 import type { Language } from '../../../types.js';
+import type { Failure } from '../../protocol.js';
 
 const ENGLISH = {
   title: 'Playground',
@@ -27,7 +28,17 @@ const ENGLISH = {
   failover: 'Graceful failover',
   killLeader: "Kill ZooKeeper's leader",
   heal: 'Repair everything',
-  noFailover: 'A graceful failover needs an active NameNode and a standby.',
+  failures: {
+    noActive: 'No NameNode answers as the active one.',
+    noLeader: 'No ZooKeeper server answers as the leader.',
+    noFailover: 'A graceful failover needs an active NameNode and a standby.',
+    notRunning: 'That role is not running.',
+    noFault: 'That fault has already ended.',
+    exited: 'A role exited while it was starting. The dashboard has its log.',
+    tooManyActions: 'This scene has too many actions. Undo one, or start over.',
+    nothingToSave: 'There is no action to save yet. A drill has the faults up to the present time.',
+    other: 'The command failed.',
+  } satisfies Record<Failure, string>,
 
   picture: 'Hosts, roles and links',
   pictureKeys: 'The arrow keys move between hosts, roles and links. Enter breaks or repairs one.',
@@ -148,7 +159,17 @@ const CHINESE: PlaygroundWords = {
   failover: '优雅故障转移',
   killLeader: '杀死 ZooKeeper leader',
   heal: '全部修复',
-  noFailover: '优雅故障转移需要一个活动 NameNode 和一个备用 NameNode。',
+  failures: {
+    noActive: '没有 NameNode 以活动状态应答。',
+    noLeader: '没有 ZooKeeper 服务器以 leader 身份应答。',
+    noFailover: '优雅故障转移需要一个活动 NameNode 和一个备用 NameNode。',
+    notRunning: '该角色没有在运行。',
+    noFault: '该故障已经结束。',
+    exited: '有角色在启动时退出，日志见下方的仪表盘。',
+    tooManyActions: '本场景的操作太多。请撤销一个，或重新开始。',
+    nothingToSave: '还没有可保存的操作。演练文件只包含当前时间之前的故障。',
+    other: '命令执行失败。',
+  },
 
   picture: '主机、角色与链路',
   pictureKeys: '用方向键在主机、角色和链路之间移动，按 Enter 破坏或修复。',
