@@ -36,6 +36,7 @@ describe.skipIf(chromium === undefined)('in a browser', () => {
     const page = await show(DESKTOP);
     await press(page, 'Tab', 'Enter');
     await shows(page, 'h1:focus', 'step by step');
+    await shows(page, '.lessons', /^0 · failover.*1 · znodes/s);
     await press(page, 'Tab', 'Enter');
     await shows(page, 'h1', listLessons()[0].title.en);
     await go(page, 'sync-trunc');
@@ -70,7 +71,8 @@ describe.skipIf(chromium === undefined)('in a browser', () => {
     for (const { id, kind } of listLessons()) {
       await go(page, id);
       await page.keyboard.press('End');
-      for (const expected of kind === 'live' ? ['Common mistakes', '常见错误'] : ['Lesson complete', '本课结束']) {
+      const ofGuide = id === 'repair' ? ['Your task', '你的任务'] : ['Common mistakes', '常见错误'];
+      for (const expected of kind === 'live' ? ofGuide : ['Lesson complete', '本课结束']) {
         expect(await textOf(page, 'main')).toContain(expected);
         expect(await page.evaluate(outside), id).toEqual([]);
         await page.keyboard.press('l');

@@ -23,7 +23,7 @@ const languageButton = button({ name: 'language' }, switchLanguage);
 const root = document.body.appendChild(html('div'));
 
 function home(): HTMLElement {
-  const sections = [playground.element, lessonList(course.lessons, language)];
+  const sections = [playground.element, lessonList(course, language)];
   const licenses = [html('summary', {}, PLAYGROUND_WORDS[language].licenses), html('pre', {}, course.licenses)];
   const footer = html('details', { class: 'licenses' }, ...licenses);
   return html('main', {}, ...(course.isSelection ? sections.reverse() : sections), footer);

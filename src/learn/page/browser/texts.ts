@@ -4,7 +4,7 @@ import { rowTitle, verdictLabel } from '../../player/labels.js';
 import { scoreOf, type Answers, type ShownRow } from '../../player/slides.js';
 import { WORDS } from '../../player/words.js';
 import type { Language, Question, Step } from '../../types.js';
-import type { Listing, PageLesson, SimulatedLesson } from '../data.js';
+import type { Course, Listing, PageLesson, SimulatedLesson } from '../data.js';
 import { button, commandBlock, html, lessonHash, LIST_HASH, paragraph, prose } from './dom.js';
 import { progressIn } from './progress.js';
 import { recall } from './storage.js';
@@ -18,14 +18,15 @@ function placeLabel(lesson: PageLesson, language: Language): HTMLElement | undef
   return html('span', { class: 'soft' }, ` · ${WORDS[language].step(step, lesson.run.steps.length)}`);
 }
 
-export function lessonList(lessons: readonly PageLesson[], language: Language): HTMLElement {
+/** The whole course has the numbers of `halab learn`, which begin at 0. */
+export function lessonList({ lessons, isSelection }: Course, language: Language): HTMLElement {
   const words = WORDS[language];
   const cards = lessons.map((lesson, index) => {
     const { id, kind, title, summary } = lesson;
     return html(
       'a',
       { href: lessonHash(id) },
-      html('code', {}, `${index + 1} · ${id}`),
+      html('code', {}, `${index + Number(isSelection)} · ${id}`),
       kind === 'live' && html('span', { class: 'wait' }, ` · ${words.live}`),
       recall(`completed:${id}`) && html('span', { class: 'good' }, ` ✓ ${words.completed}`),
       placeLabel(lesson, language),
