@@ -11,7 +11,18 @@ import { filesBelow, plant, Planted } from './planted.js';
 
 /** HALAB_CHECKOUT names another built checkout to search. */
 const checkout = process.env.HALAB_CHECKOUT ?? root;
-const PAGES = ['/', '/conf', '/jmx', '/stacks', '/logLevel', '/prom', '/topology', '/startupProgress', '/logs/'];
+const PAGES = [
+  '/',
+  '/conf',
+  '/jmx',
+  '/stacks',
+  '/logLevel',
+  '/prom',
+  '/topology',
+  '/startupProgress',
+  '/logs/',
+  '/probe',
+];
 /** The lab's copies of the configuration, and those that `halab conf` writes. Any other file must have no secret. */
 const COPY = new RegExp(
   String.raw`(^|/)(\w+-site\.xml|included\.xml|zoo\.cfg|jaas\.conf|java\.env|hadoop-env\.sh|hadoop\.env|` +

@@ -45,6 +45,8 @@ export interface QuorumJournalOptions {
 
 export interface QuorumJournal {
   readonly journalId: string;
+  /** The epoch in which it became the writer, or 0. */
+  readonly epoch: bigint;
   /** Every node must answer, as in Hadoop. Without `force` a node that holds data refuses. */
   format(options: { force: boolean }): Promise<void>;
   /** True if any node holds data; every node must answer, as in Hadoop (`hasSomeData`, before a format). */

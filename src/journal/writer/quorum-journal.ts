@@ -76,6 +76,10 @@ class QuorumJournalFace implements QuorumJournal {
     return answers.some(({ value }) => value.isFormatted);
   }
 
+  get epoch(): bigint {
+    return this.#epoch;
+  }
+
   async becomeWriter(): Promise<{ epoch: bigint; lastTxid: bigint }> {
     const writer = await this.#writer.becomeWriter();
     this.#epoch = writer.epoch;

@@ -81,6 +81,8 @@ export class WebFace {
         const body = JSON.stringify(startupProgress(this.#core, this.#startedMs, this.#host.clock.nowMs()));
         return { status: 200, headers: { 'Content-Type': 'application/json; charset=UTF-8' }, body };
       }
+      case '/probe':
+        return (await import('./page/probe.js')).probeAnswer(this.#core);
       case '/topology':
         if (this.#core === undefined) return undefined;
         return (await import('./topology.js')).topologyAnswer(request.headers.get('accept') ?? '', this.#core.blocks);

@@ -23,5 +23,9 @@ test.skipIf(chromium === undefined)(
     await shows(0, 'explorer.html#/', /hdfs supergroup/);
     await shows(0, `#browse/${encodeURIComponent('a <b>&amp;')}`, /<b>&amp; .*within\//);
     await shows(1, '#browse/a', /A standby serves no files\. Ask the active NameNode: nn1/);
+
+    // The old active has written nothing since, so only the JournalNodes know that it was replaced.
+    await cluster.transition(1, 'ACTIVE');
+    await shows(0, '', /replaced Overview .*has taken over.*(QJM to \S+ newer writer .*){3}/);
   },
 );

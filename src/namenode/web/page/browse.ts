@@ -7,11 +7,7 @@ const webhdfs = (path, query) => '/webhdfs/v1' + path.split('/').map(encodeURICo
 const user = () => localStorage.getItem('user') || '';
 const link = (path) => '#browse' + path.split('/').map(encodeURIComponent).join('/');
 
-async function ask(path, op) {
-  const answer = await (await fetch(webhdfs(path, { op }))).json();
-  if (answer.RemoteException) throw answer.RemoteException;
-  return answer;
-}
+const ask = (path, op, more) => getJson(webhdfs(path, { op, ...more }));
 
 function mode(status) {
   const bits = parseInt(status.permission, 8);
@@ -22,7 +18,7 @@ function mode(status) {
 
 function crumbs(path) {
   const names = path.split('/').filter(Boolean);
-  return h('h2', {}, h('a', { href: link('/') }, 'root'), names.map((name, at) =>
+  return h('h2', { class: 'name' }, h('a', { href: link('/') }, 'root'), names.map((name, at) =>
     [' / ', h('a', { href: link('/' + names.slice(0, at + 1).join('/')) }, name)]));
 }
 
@@ -33,48 +29,76 @@ function asking(path) {
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     localStorage.setItem('user', form.user.value.trim());
-    const to = link('/' + form.path.value.trim().replace(/^\/+/, ''));
+    const to = link('/' + form.path.value.replace(/^\s*\/*/, ''));
     if (location.hash === to) show();
     else location.hash = to;
   });
   return form;
 }
 
-async function browse(all, typed) {
-  const path = typed.split('/').map(decodeURIComponent).join('/').replace(/(.)\/+$/, '$1');
+/** The key gives each path its own form and listeners. */
+const browser = (path, ...content) =>
+  h('section', { class: 'wide', 'data-key': path }, crumbs(path), asking(path), content);
+
+async function browse(all, path) {
   try {
     const status = (await ask(path, 'GETFILESTATUS')).FileStatus;
-    return [h('section', { class: 'wide' }, crumbs(path), asking(path),
-      status.type === 'DIRECTORY' ? await directory(path) : await file(path, status))];
+    return [browser(path, status.type === 'DIRECTORY' ? await directory(path) : await file(all, path, status))];
   } catch (error) {
-    const standby = error.exception === 'StandbyException';
-    return [h('section', { class: 'wide' }, crumbs(path), asking(path),
-      h('p', { class: standby ? 'soft' : 'bad' }, standby ? 'A standby serves no files. Ask the active NameNode: ' :
-        error.message, standby ? about.others.map(({ id, url }) => [h('a', { href: url + link(path) }, id),
-          ' ']) : ''))];
+    if (error instanceof NoAnswerError) throw error;
+    return [browser(path, error.exception === 'StandbyException'
+      ? h('p', { class: 'soft' }, 'A standby serves no files. Ask the active NameNode: ',
+        about.others.map(({ id, url }) => [h('a', { href: url + link(path) }, id), ' ']))
+      : h('p', { class: 'bad' }, error.message))];
   }
 }
 
+/** How many parts of dfs.ls.limit entries are shown, by path. Each poll lists them again. */
+const shownParts = new Map();
+
 async function directory(path) {
-  const entries = (await ask(path, 'LISTSTATUS')).FileStatuses.FileStatus;
+  const parts = shownParts.get(path) ?? 1;
+  let entries = [];
+  let remaining = Infinity;
+  for (let part = 0; part < parts && remaining > 0; part++) {
+    const after = part === 0 ? {} : { startAfter: entries.at(-1).pathSuffix };
+    const listing = (await ask(path, 'LISTSTATUS_BATCH', after)).DirectoryListing;
+    entries = entries.concat(listing.partialListing.FileStatuses.FileStatus);
+    remaining = listing.remainingEntries;
+  }
+  const more = h('button', {}, 'Show more');
+  more.addEventListener('click', () => {
+    shownParts.set(path, (shownParts.get(path) ?? 1) + 1);
+    show();
+  });
   const under = path === '/' ? '/' : path + '/';
-  return table([['Permission'], ['Owner'], ['Group'], ['Size', 'number'], ['Replicas', 'number'], ['Changed'],
-    ['Name']],
-    entries.map((entry) => [h('code', {}, mode(entry)), entry.owner, entry.group,
-      entry.type === 'DIRECTORY' ? '' : size(entry.length), entry.replication || '', moment(entry.modificationTime),
-      h('a', { href: link(under + entry.pathSuffix) }, entry.pathSuffix + (entry.type === 'DIRECTORY' ? '/' : ''))]),
-    'This directory is empty.');
+  return [table([['Name', 'name'], ['Size', 'number'], ['Permission'], ['Owner'], ['Group'], ['Replicas', 'number'],
+    ['Changed']],
+    entries.map((entry) => [
+      h('a', { href: link(under + entry.pathSuffix) }, entry.pathSuffix + (entry.type === 'DIRECTORY' ? '/' : '')),
+      entry.type === 'DIRECTORY' ? '' : size(entry.length), h('code', {}, mode(entry)), entry.owner, entry.group,
+      entry.replication || '', moment(entry.modificationTime)]),
+    'This directory is empty.'),
+    remaining > 0 ? h('p', {}, number(remaining) + (remaining === 1 ? ' more entry. ' : ' more entries. '), more) : ''];
 }
 
-async function file(path, status) {
+function replicas(all, nodes) {
+  if (nodes.length === 0) return h('span', { class: 'bad' }, 'nowhere');
+  return h('span', {}, nodes.map(({ hostName, ipAddr, xferPort }, at) => {
+    const state = dataNodeState(all, ipAddr + ':' + xferPort);
+    return [at > 0 ? ', ' : '',
+      h('span', { class: TONES[state] }, state === 'live' ? hostName : hostName + ' (' + state + ')')];
+  }));
+}
+
+async function file(all, path, status) {
   const blocks = (await ask(path, 'GET_BLOCK_LOCATIONS')).LocatedBlocks.locatedBlocks;
   return [facts([['Permission', h('code', {}, mode(status))], ['Owner', status.owner + ':' + status.group],
       ['Size', size(status.length)], ['Replication', status.replication], ['Changed',
         moment(status.modificationTime)]]),
-    h('p', {}, h('a', { href: webhdfs(path, { op: 'OPEN' }), download: path.split('/').pop() }, 'Download')),
-    table([['Block'], ['Size', 'number'], ['Replicas on']], blocks.map((located) => [
-      'blk_' + located.block.blockId, size(located.block.numBytes),
-      located.locations.map((node) => node.hostName).join(', ') || h('span', { class: 'bad' }, 'nowhere')]),
+    downloadLink(path),
+    table([['Block'], ['Size', 'number'], ['Replicas on', 'name']], blocks.map((located) => [
+      'blk_' + located.block.blockId, size(located.block.numBytes), replicas(all, located.locations)]),
       'It has no blocks.')];
 }
 `;

@@ -6,6 +6,9 @@ import type { HttpResponse } from '../../../wire/http/server.js';
 import { staticUser } from '../../../wire/http/web-user.js';
 import type { NameNodeConfig, PeerNameNode } from '../../config.js';
 import { BROWSE } from './browse.js';
+import { DOWNLOAD } from './download.js';
+import { PATCH } from './patch.js';
+import { POLL } from './poll.js';
 import { SCRIPT } from './script.js';
 import { STYLE } from './style.js';
 
@@ -43,7 +46,7 @@ export async function pageAnswer(host: Host, config: NameNodeConfig): Promise<Ht
 <footer><a href="/jmx">jmx</a><a href="/conf">conf</a><a href="/stacks">stacks</a>\
 <a href="/logs/">logs</a><a href="/logLevel">log level</a></footer>
 <script type="application/json" id="about">${JSON.stringify(about).replaceAll('<', '\\u003c')}</script>
-<script>${SCRIPT}${BROWSE}</script>
+<script>${SCRIPT}${PATCH}${BROWSE}${DOWNLOAD}${POLL}</script>
 </body>
 </html>
 `;

@@ -1,7 +1,6 @@
 /**
- * What the NameNode's page does in a browser: it asks the same addresses as everybody else (/jmx, /startupProgress,
- * /webhdfs/v1) and writes what they say. Plain JavaScript, and text is never taken for HTML. What needs no look around
- * the file system is in here, that in browse.ts.
+ * The first part of the page's script: elements, formats, and every tab but Files, which is in browse.ts. It is plain
+ * JavaScript, and never takes text for HTML.
  */
 export const SCRIPT = String.raw`
 'use strict';
@@ -16,15 +15,18 @@ function h(name, attributes, ...children) {
   element.append(...children.flat(Infinity).filter((child) => child !== undefined && child !== null && child !== ''));
   return element;
 }
-const section = (title, ...children) => h('section', {}, h('h2', {}, title), ...children);
-const wide = (title, ...children) => h('section', { class: 'wide' }, h('h2', {}, title), ...children);
+const section = (title, ...children) => h('section', { 'data-key': title }, h('h2', {}, title), ...children);
+const wide = (title, ...children) =>
+  h('section', { class: 'wide', 'data-key': title }, h('h2', {}, title), ...children);
 const facts = (rows) =>
   h('dl', {}, rows.filter((row) => row[1] !== undefined).map(([name, value, kind]) =>
-    [h('dt', {}, name), h('dd', { class: kind }, value instanceof Node ? value : String(value))]));
+    [h('dt', { 'data-key': name }, name),
+      h('dd', { class: kind, 'data-key': name }, value instanceof Node ? value : String(value))]));
+/** The first cell identifies its row. */
 const table = (heads, rows, empty) => rows.length === 0 ? h('p', { class: 'soft' }, empty) :
   h('div', { class: 'scroll' }, h('table', {},
     h('thead', {}, h('tr', {}, heads.map(([text, kind]) => h('th', { class: kind, scope: 'col' }, text)))),
-    h('tbody', {}, rows.map((row) => h('tr', {}, row.map((cell, at) =>
+    h('tbody', {}, rows.map((row) => h('tr', { 'data-key': row[0].textContent ?? row[0] }, row.map((cell, at) =>
       h('td', { class: heads[at][1] }, cell instanceof Node ? cell : String(cell))))))));
 const bar = (...parts) => h('div', { class: 'bar' }, parts.map((part) =>
   h('i', { style: 'width:' + Math.max(0, Math.min(100, part)).toFixed(2) + '%' })));
@@ -43,19 +45,10 @@ function span(ms) {
     s < 172800 ? Math.round(s / 3600) + ' h' : Math.round(s / 86400) + ' days';
 }
 
-async function beans() {
-  const answer = await fetch('/jmx?qry=Hadoop:*');
-  const found = {};
-  for (const bean of (await answer.json()).beans) found[bean.name.replace(/^.*name=/, '')] = bean;
-  return found;
-}
-
-const STATES = { active: 'good', standby: 'soft', observer: 'soft', initializing: 'warn' };
-function state(text) {
-  const badge = $('state');
-  badge.textContent = text;
-  badge.className = 'badge ' + (STATES[text] || 'bad');
-}
+const TONES = { 'in sync': 'good', 'In Service': 'good', 'reachable': 'soft', 'not written': 'soft', 'unknown': 'soft',
+  'out of sync': 'bad', 'newer writer': 'bad', 'error': 'bad', 'no answer': 'bad', 'no heartbeat': 'bad' };
+const stateWord = (text) => h('span', { class: TONES[text] ?? 'warn' }, text);
+const dataNodeState = (all, address) => all.probe.dataNodes[address] ?? 'unknown';
 
 function upgradeNote({ startTime, createdRollbackImages }) {
   return 'A rolling upgrade began ' + moment(startTime) + '. ' + (createdRollbackImages
@@ -63,14 +56,29 @@ function upgradeNote({ startTime, createdRollbackImages }) {
     : 'The rollback image is being saved. Wait for it.');
 }
 
-function perJournalNode(journal) {
-  const [segment, reports] = journal.stream.split('\n');
-  if (reports === undefined) return [journal];
-  return reports.split(', ').map((report) => ({
-    manager: 'QJM to ' + report.split(' ')[0],
-    disabled: String(report.includes('re-sync')),
-    stream: segment + report,
-  }));
+function journalRows(all) {
+  const journals = JSON.parse(all.NameNodeInfo.NameJournalStatus);
+  const [segment, reports = ''] = journals.find(({ manager }) => manager.startsWith('QJM'))?.stream.split('\n') ?? [];
+  const shared = all.probe.journalNodes.map(({ address, state, error }, at) => {
+    const report = reports.split(', ')[at];
+    return ['QJM to ' + address, stateWord(state), error ?? (report ? segment + report : '')];
+  });
+  const local = journals.filter(({ manager }) => !manager.startsWith('QJM')).map(({ manager, stream, disabled }) => [
+    manager.replace(/^FileJournalManager\(root=(.*)\)$/, '$1'),
+    stateWord(disabled === 'true' ? 'out of sync' : stream === 'null' ? 'not written' : 'in sync'),
+    stream === 'null' ? '' : stream]);
+  return [...shared, ...local];
+}
+
+function dataNodeCounts(all) {
+  const states = Object.values(JSON.parse(all.NameNodeInfo.LiveNodes)).map((node) => dataNodeState(all, node.xferaddr));
+  const count = (state) => states.filter((each) => each === state).length;
+  const others = Object.entries({ 'no answer': 'not answering', 'no heartbeat': 'without a heartbeat',
+    'unknown': 'unknown' }).filter(([state]) => count(state) > 0);
+  const dead = all.FSNamesystem.NumDeadDataNodes;
+  return h('p', {}, h('a', { href: '#datanodes' }, number(count('live')) + ' DataNodes live'), ', ',
+    others.map(([state, text]) => [h('span', { class: TONES[state] }, number(count(state)) + ' ' + text), ', ']),
+    h('span', { class: dead > 0 ? 'bad' : 'soft' }, number(dead) + ' dead'));
 }
 
 function overview(all) {
@@ -79,8 +87,7 @@ function overview(all) {
     'Start-up'), '.')];
   const system = all.FSNamesystem;
   const transactions = JSON.parse(info.JournalTransactionInfo);
-  const journals = JSON.parse(info.NameJournalStatus).flatMap(perJournalNode);
-  const directories = Object.entries(JSON.parse(info.NameDirStatuses).active);
+  const directories = JSON.parse(info.NameDirStatuses);
   const alarm = (count) => number(count) + (count > 0 ? ' !' : '');
   return [
     info.Safemode ? h('section', { class: 'wide note' }, info.Safemode) : '',
@@ -95,8 +102,7 @@ function overview(all) {
         bar(info.PercentUsed, 100 * info.NonDfsUsedSpace / info.Total),
         facts([['Used', size(info.Used) + ' (' + info.PercentUsed.toFixed(1) + ' %)'],
           ['Non-DFS used', size(info.NonDfsUsedSpace)], ['Free', size(info.Free)], ['All', size(info.Total)]])],
-      h('p', {}, h('a', { href: '#datanodes' }, number(system.NumLiveDataNodes) + ' DataNodes live'), ', ',
-        h('span', { class: system.NumDeadDataNodes > 0 ? 'bad' : 'soft' }, number(system.NumDeadDataNodes) + ' dead'))),
+      dataNodeCounts(all)),
     section('Files and blocks', facts([
       ['Files and directories', number(system.FilesTotal)], ['Blocks', number(system.BlocksTotal)],
       ['Missing blocks', alarm(system.MissingBlocks), system.MissingBlocks > 0 ? 'bad' : undefined],
@@ -109,17 +115,15 @@ function overview(all) {
       ['Last checkpoint', transactions.MostRecentCheckpointTxId + ', ' + moment(system.LastCheckpointTime)],
       ['Edits read', all.NameNodeStatus.State === 'active' ? undefined :
         span(system.MillisSinceLastLoadedEdits) + ' ago']]),
-      h('p', {}), table([['Journal'], ['State'], ['Writing']], journals.map((journal) => [
-        journal.manager.replace(/^FileJournalManager\(root=(.*)\)$/, '$1'),
-        journal.disabled === 'true' ? h('span', { class: 'bad' }, 'out of sync') : h('span', { class: 'good' },
-          'in sync'),
-        journal.stream === 'null' ? '' : journal.stream]))),
+      h('p', {}), table([['Journal', 'name'], ['State'], ['Writing']], journalRows(all))),
     section('This NameNode', facts([
       ['Nameservice', about.nameservice], ['Cluster', info.ClusterId], ['Block pool', info.BlockPoolId],
       ['Version', info.SoftwareVersion], ['Started', moment(info.NNStartedTimeInMillis)],
       ['State since', all.NameNodeStatus.LastHATransitionTime ?
         moment(all.NameNodeStatus.LastHATransitionTime) : undefined]])),
-    section('Directories', facts(directories.map(([path, kind]) => [kind.toLowerCase().replaceAll('_', ' '), path]))),
+    section('Directories', facts([
+      ...Object.entries(directories.active).map(([path, kind]) => [kind.toLowerCase().replaceAll('_', ' '), path]),
+      ...Object.keys(directories.failed).map((path) => ['failed', path, 'bad'])])),
   ];
 }
 
@@ -129,16 +133,17 @@ function datanodes(all) {
   const live = Object.entries(JSON.parse(info.LiveNodes)).sort();
   const dead = Object.entries(JSON.parse(info.DeadNodes)).sort();
   return [
-    wide('Live', table(
-      [['DataNode'], ['State'], ['Heard', 'number'], ['Used'], ['', 'number'], ['Blocks', 'number'], ['Rack'],
-        ['Version']],
+    wide('Registered', table(
+      [['DataNode', 'name'], ['State'], ['Last heartbeat', 'number'], ['Used'], ['', 'number'], ['Blocks', 'number'],
+        ['Rack'], ['Version']],
       live.map(([name, node]) => [
         h('a', { href: 'http://' + node.infoAddr + '/jmx' }, name),
-        h('span', { class: node.adminState === 'In Service' ? 'good' : 'warn' }, node.adminState),
+        stateWord(dataNodeState(all, node.xferaddr) === 'live' ? node.adminState : dataNodeState(all, node.xferaddr)),
         node.lastContact + ' s ago', bar(100 * node.used / Math.max(1, node.capacity)),
         size(node.used) + ' of ' + size(node.capacity), number(node.numBlocks), node.location, node.version]),
       'No DataNode has registered.')),
-    dead.length === 0 ? '' : wide('Dead', table([['DataNode'], ['State'], ['Last contact', 'number'], ['Address']],
+    dead.length === 0 ? '' : wide('Dead', table(
+      [['DataNode', 'name'], ['Admin state'], ['Last contact', 'number'], ['Address']],
       dead.map(([name, node]) => [h('span', { class: 'bad' }, name), node.adminState,
         span(node.lastContact * 1000) + ' ago',
         node.xferaddr]), '')),
@@ -146,43 +151,11 @@ function datanodes(all) {
 }
 
 async function startup() {
-  const progress = await (await fetch('/startupProgress')).json();
+  const progress = await getJson('/startupProgress');
   return [wide('Start-up: ' + Math.round(progress.percentComplete * 100) + ' % in ' + span(progress.elapsedTime),
     table([['Phase'], [''], ['Took', 'number'], ['']], progress.phases.map((phase) => [
       phase.desc, bar(phase.percentComplete * 100), phase.status === 'PENDING' ? '' : span(phase.elapsedTime),
       phase.file ? phase.file + ' (' + size(phase.size) + ')' : phase.steps.map((step) => step.desc + ' ' +
         number(step.count) + ' of ' + number(step.total)).join(', ')])))];
 }
-
-const PAGES = { overview, datanodes, startup, browse };
-/* Of Hadoop's own pages, which old links mean: dfshealth.html#tab-datanode, explorer.html#/user. */
-const OTHERWISE = { '': 'browse', 'tab-datanode': 'datanodes', 'tab-startup-progress': 'startup' };
-const FIRST = location.pathname === '/explorer.html' ? '/' : 'overview';
-const REFRESH_MS = 5000;
-let shown = 0;
-
-async function show() {
-  const turn = ++shown;
-  const [typed, ...rest] = decodeURI(location.hash.slice(1) || FIRST).split('/');
-  const name = OTHERWISE[typed] || typed;
-  const page = Object.hasOwn(PAGES, name) ? name : 'overview';
-  for (const link of document.querySelectorAll('nav a'))
-    link.toggleAttribute('aria-current', link.getAttribute('href') === '#' + page);
-  let content;
-  try {
-    const all = await beans();
-    state(all.NameNodeStatus.State);
-    content = await PAGES[page](all, '/' + rest.join('/'));
-  } catch (error) {
-    state('no answer');
-    content = [h('section', { class: 'wide note bad' }, 'The NameNode does not answer: ' + error.message)];
-  }
-  if (turn !== shown) return;
-  if (content !== undefined) $('content').replaceChildren(...content.filter((part) => part !== ''));
-  document.body.dataset.ready = page;
-  if (page !== 'browse') setTimeout(() => turn === shown && !document.hidden && show(), REFRESH_MS);
-}
-addEventListener('hashchange', show);
-addEventListener('visibilitychange', () => document.hidden || show());
-show();
 `;

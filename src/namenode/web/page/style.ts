@@ -36,6 +36,11 @@ dt { color: var(--soft); } dd { margin: 0; overflow-wrap: anywhere; }
 table { border-collapse: collapse; width: 100%; }
 th { text-align: left; font-weight: 500; color: var(--soft); }
 th, td { padding: .3rem .8rem .3rem 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
+td.name { min-width: 10rem; }
+td.name, h2.name { white-space: pre-wrap; overflow-wrap: anywhere; }
+p, .note { overflow-wrap: anywhere; }
+p:empty { margin: .5rem 0; }
+main[aria-busy=true] { filter: grayscale(1); opacity: .4; transition: filter 0s .3s, opacity 0s .3s; }
 tr:last-child td { border-bottom: 0; }
 td.number, th.number, dd.number { text-align: right; font-variant-numeric: tabular-nums; }
 .bar { display: flex; height: .6rem; border-radius: 99px; background: var(--line); overflow: hidden; margin: .5rem 0; }
@@ -44,7 +49,7 @@ td .bar { width: 8rem; margin: 0; }
 form { display: flex; flex-wrap: wrap; gap: .5rem; margin-bottom: .8rem; }
 input { font: inherit; color: inherit; background: var(--paper); border: 1px solid var(--line); border-radius: 6px;
   padding: .3rem .6rem; }
-input[name=path] { flex: 1 1 16rem; }
+input[name=path] { flex: 1 1 16rem; min-width: 0; }
 button { font: inherit; color: #fff; background: light-dark(#0b66c3, #2b6fb5); border: 0; border-radius: 6px;
   padding: .3rem .9rem; cursor: pointer; }
 code { font: .9em ui-monospace, monospace; }
