@@ -5,8 +5,7 @@ import type { ConditionTable } from './condition.js';
 import { AUTOMATIC, ZOOKEEPER_QUORUM } from './keys.js';
 
 const RUN_ZKFC = 'Run a ZKFC beside every NameNode, under a supervisor.';
-const CHECK_SESSION =
-  "Check that ZooKeeper is up and reachable, and the ZKFC's host for pauses. Then review the session timeout.";
+const CHECK_SESSION = "Check that ZooKeeper is up and reachable, and the ZKFC's host for pauses.";
 
 export const ELECTION = {
   'automatic-failover-off': {
@@ -41,7 +40,10 @@ export const ELECTION = {
       },
       'slow-disk': { remedies: ["Put ZooKeeper's dataLogDir on a dedicated disk.", CHECK_SESSION] },
       'ensemble': {
-        remedies: ['Find out why the ZooKeeper servers lost contact, and review syncLimit.', CHECK_SESSION],
+        remedies: [
+          'Find out why the ZooKeeper servers lost contact. A follower leaves after syncLimit ticks without its leader.',
+          CHECK_SESSION,
+        ],
       },
     },
   },

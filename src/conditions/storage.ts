@@ -80,7 +80,10 @@ export const STORAGE = {
         remedies: ['The client failed to write to every DataNode. Check that it can reach their addresses.'],
         keys: ['dfs.client.use.datanode.hostname'],
       },
-      'out-of-service': { remedies: ['Review dfs.hosts.exclude.'], keys: ['dfs.hosts.exclude'] },
+      'out-of-service': {
+        remedies: ['Check the file of dfs.hosts.exclude: the DataNodes that it lists get no new blocks.'],
+        keys: ['dfs.hosts.exclude'],
+      },
     },
   },
   'datanodes-partitioned': {

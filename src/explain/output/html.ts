@@ -7,6 +7,7 @@ import { plural } from '../../report/words.js';
 import type { Evidence } from '../incident.js';
 import type { Problem } from '../problems/problem.js';
 import { replayOf } from '../replay.js';
+import { actionItems, incidentActions } from './action-items.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
 import { PHASE_COLUMNS, phaseCells, phaseRows } from './phase-rows.js';
 import * as words from './wording.js';
@@ -71,7 +72,7 @@ function incidentParts(explanation: Explanation, incident: ExplainedIncident, ci
       phaseRows(incident).map((phase) => phaseCells(phase, cite)),
     ),
     prediction === null ? '' : note(`Predicted: ${words.predictionText(prediction)}.`),
-    list('Action items', words.adviceOf(incident)),
+    list('Action items', incidentActions(incident)),
     replay === undefined
       ? ''
       : timelineSection(
@@ -98,7 +99,7 @@ function problemHtml(problem: Problem, cite: words.Cite): string {
     paragraph([problem.summary, ...words.remarksOf(problem)].join(' ')),
     `<p class="t-dim">${words.extentText(problem)}</p>`,
     quotes(problem.evidence, cite),
-    items(words.problemAdvice(problem)),
+    items(actionItems([problem])),
   ].join('');
 }
 

@@ -2,6 +2,7 @@
 import { code, inline, row } from '../../report/markdown.js';
 import type { Evidence } from '../incident.js';
 import type { Problem } from '../problems/problem.js';
+import { actionItems, incidentActions } from './action-items.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
 import { PHASE_COLUMNS, phaseCells, phaseRows } from './phase-rows.js';
 import * as words from './wording.js';
@@ -48,7 +49,7 @@ function incidentBlocks(incident: ExplainedIncident, cite: words.Cite): string[]
       ),
       prediction === null ? '' : `Predicted: ${inline(words.predictionText(prediction))}.`,
     ),
-    section('Action items', list(words.adviceOf(incident), '- [ ]')),
+    section('Action items', list(incidentActions(incident), '- [ ]')),
     section('Timeline', table(words.TIMELINE_COLUMNS, timeline)),
   ];
 }
@@ -66,7 +67,7 @@ function problemBlocks(problem: Problem, cite: words.Cite): string[] {
     inline([problem.summary, ...words.remarksOf(problem)].join(' ')),
     words.extentText(problem),
     quotes(problem.evidence, cite),
-    section('Action items', list(words.problemAdvice(problem), '- [ ]')),
+    section('Action items', list(actionItems([problem]), '- [ ]')),
   ];
 }
 

@@ -7,6 +7,7 @@ import { table } from '../../tools/shared/terminal.js';
 import type { Evidence } from '../incident.js';
 import type { Problem } from '../problems/problem.js';
 import { rootExceptionOf } from '../../logs/quote.js';
+import { actionItems, incidentActions } from './action-items.js';
 import type { ExplainedIncident, Explanation } from './explanation.js';
 import { phaseRows } from './phase-rows.js';
 import * as words from './wording.js';
@@ -97,7 +98,7 @@ function addIncident(view: View, incident: ExplainedIncident, number: string): v
     addQuote(view, failure);
   }
   addPhases(view, incident);
-  const advice = words.adviceOf(incident);
+  const advice = incidentActions(incident);
   if (advice.length > 0) addHeading(page, 'What to change');
   for (const text of advice) page.paragraph('  - ', text);
   page.gap();
@@ -125,7 +126,7 @@ function addProblem(view: View, problem: Problem): void {
   );
   for (const each of verbose ? evidence : distinct.slice(0, SHOWN_EVIDENCE)) addQuote(view, each, true);
   for (const remark of words.remarksOf(problem)) page.paragraph('  ', remark);
-  for (const text of words.problemAdvice(problem)) page.paragraph('  - ', text);
+  for (const text of actionItems([problem])) page.paragraph('  - ', text);
 }
 
 function addClaim(view: View, claim: words.Statement, { claims, failure }: ExplainedIncident): void {

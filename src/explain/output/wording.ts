@@ -133,11 +133,6 @@ function spanText(fromMs: number, toMs: number): string {
   return from === to ? from : `${from} to ${from.slice(0, -8) === to.slice(0, -8) ? to.slice(-8) : to}`;
 }
 
-export const problemAdvice = ({ remedies, keys }: Problem): string[] => [
-  ...remedies,
-  ...(keys.length > 0 ? [`Review ${keys.join(', ')}`] : []),
-];
-
 export const problemTitle = ({ cause }: Problem): string => `Problem${cause === null ? '' : `: ${cause}`}`;
 export const FAILURE_TITLE = 'The last failed attempt ended with';
 
@@ -173,7 +168,7 @@ export function remarksOf({
   ];
 }
 
-const sourceOf = ({ file, line }: Setting): string => (file === null ? 'default' : `${basename(file)}:${line}`);
+export const sourceOf = ({ file, line }: Setting): string => (file === null ? 'default' : `${basename(file)}:${line}`);
 
 export function waitText({ key, valueMs, count }: IncidentWait, { settings }: ExplainedIncident): string {
   const setting = settings.find((each) => each.key === key);
@@ -181,20 +176,6 @@ export function waitText({ key, valueMs, count }: IncidentWait, { settings }: Ex
   const source = setting !== undefined && (setting.valueMs ?? ms) === ms ? [sourceOf(setting)] : [];
   const remarks = [...source, ...(count > 1 ? [`${count} times`] : [])].join(', ');
   return `${key}${ms === null ? '' : ` = ${durationText(ms)}`}${remarks === '' ? '' : ` (${remarks})`}`;
-}
-
-/** An obstacle comes first, because without it the cluster would have handled the trigger. */
-export function adviceOf({ claims: all, settings }: ExplainedIncident): string[] {
-  const claims = all.toSorted((a, b) => Number(b.part === 'obstacle') - Number(a.part === 'obstacle'));
-  const keys = claims
-    .flatMap((claim) => claim.keys)
-    .map((key) => {
-      const setting = settings.find((each) => each.key === key);
-      if (setting === undefined) return `Review ${key}`;
-      if (setting.value === null) return `Review ${key} (not set)`;
-      return `Review ${key} = ${setting.value.trim().replace(/\s*\n\s*/g, ', ')} (${sourceOf(setting)})`;
-    });
-  return [...new Set([...claims.flatMap(({ remedies }) => remedies), ...keys])];
 }
 
 export function predictionText({ durationMs, apacheAddsMs, title, runs, meaning }: IncidentPrediction): string {

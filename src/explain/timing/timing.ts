@@ -13,6 +13,7 @@ import {
   named,
   type Observation,
 } from '../observation.js';
+import { uncitedPauses } from '../pauses.js';
 import { rootExceptionOf } from '../../logs/quote.js';
 import { forcedTakeover } from '../rules/interventions.js';
 import type { Verdict } from '../rules/rule.js';
@@ -53,9 +54,13 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
     : { marks: [], phases: [] };
   const failed = failureOf(scene);
   const failure = failed.map(evidenceOf)[0] ?? null;
-  const evidence = timelineOf(scene, [...cited, ...failed, ...marks, end], start.at, end.at).map(evidenceOf);
+  const period = { startMs: start.at, earliestMs: start.at - (start.uncertaintyMs ?? 0), endMs: end.at };
+  const pauses = uncitedPauses(scene, cited, hasTimes ? period : undefined);
+  const shown = [...cited, ...failed, ...marks, end, ...pauses.map(({ seen }) => seen)];
+  const evidence = timelineOf(scene, shown, start.at, end.at).map(evidenceOf);
+  const pauseNotes = pauses.map(({ note }) => note);
   if (!hasTimes) {
-    const notes = ['Timestamps are missing, so no times are reported.'];
+    const notes = [...pauseNotes, 'Timestamps are missing, so no times are reported.'];
     return {
       startMs: null,
       endMs: null,
@@ -79,7 +84,11 @@ export function timingOf(scene: Scene, trigger: Verdict<Diagnosis> | undefined, 
     evidence,
     failure,
     fencing,
-    notes: [...(start.note === undefined ? [] : [start.note]), ...(leftInVain(phases.phases) ? [LEFT_IN_VAIN] : [])],
+    notes: [
+      ...pauseNotes,
+      ...(start.note === undefined ? [] : [start.note]),
+      ...(leftInVain(phases.phases) ? [LEFT_IN_VAIN] : []),
+    ],
   };
 }
 
