@@ -4,10 +4,11 @@ import { xmlText } from '../base/xml-text.js';
 import type { Entry } from '../recorder/entry.js';
 import type { RunResult } from './result.js';
 import { drawFigure } from './draw.js';
-import { layoutFigure, type NamedSpan, type View } from './layout.js';
+import type { NamedSpan } from './layout-spans.js';
+import { layoutFigure, type View } from './layout.js';
 import type { Figure } from './figure.js';
 import { waitTexts } from './phase-bars.js';
-import type { Phase, Failover } from '../account/failover.js';
+import { PHASES, type Phase, type Failover } from '../account/failover.js';
 import { storyOf, type Story } from './story.js';
 import { handoverText, momentText, phasesOf, phaseWords } from './words.js';
 import { failoverTimeText } from './outcome.js';
@@ -83,6 +84,18 @@ function wholeSpan(failover: Failover, index: number, of: number): NamedSpan {
   return { fromMs: beganMs, toMs: beganMs + times.totalMs, text, title: `${name}, from ${momentText(beganMs)} s` };
 }
 
+/** One span for the phases of which only the sum is known, if there are any. */
+function unknownSpans(failover: Failover): readonly NamedSpan[] {
+  const { beganMs, times, unknownPhases: [first, ...others] = [] } = failover;
+  if (first === undefined) return [];
+  const sumOf = (phases: readonly Phase[]): number => phases.reduce((ms, phase) => ms + (times.phases[phase] ?? 0), 0);
+  const fromMs = beganMs + sumOf(PHASES.slice(0, PHASES.indexOf(first)));
+  const lengthMs = Math.max(0, times.totalMs - sumOf(PHASES));
+  const names = [first, ...others].map((phase) => phaseWords(failover, phase).name).join(' + ');
+  const text = `${names} ${durationText(lengthMs)}`;
+  return [{ fromMs, toMs: fromMs + lengthMs, text, title: `${names}: only the sum is known` }];
+}
+
 interface NearBy {
   readonly title: string;
   readonly caption: string;
@@ -103,17 +116,21 @@ function nearBy(result: RunResult, story: Story): readonly NearBy[] {
   };
   const views = failovers.slice(0, NEAR_BY).map((failover, index): NearBy => {
     const phases = phasesOf(failover);
+    const unknown = unknownSpans(failover);
     const name = nameOf(failover, index, failovers.length);
     return {
       title: name.charAt(0).toUpperCase() + name.slice(1),
-      caption: `${phases.map(({ phase }) => phaseCaption(failover, phase)).join('; ')}.`,
+      caption: `${[...unknown.map(({ title }) => title), ...phases.map(({ phase }) => phaseCaption(failover, phase))].join('; ')}.`,
       view: {
         ...around(failover.beganMs, failover.times.totalMs),
-        spans: phases.map(({ phase, beganMs, lengthMs }) => {
-          const words = phaseWords(failover, phase);
-          const text = `${words.name} ${durationText(lengthMs)}`;
-          return { fromMs: beganMs, toMs: beganMs + lengthMs, text, title: `${text}: ${words.what}` };
-        }),
+        spans: phases
+          .map(({ phase, beganMs, lengthMs }) => {
+            const words = phaseWords(failover, phase);
+            const text = `${words.name} ${durationText(lengthMs)}`;
+            return { fromMs: beganMs, toMs: beganMs + lengthMs, text, title: `${text}: ${words.what}` };
+          })
+          .concat(unknown)
+          .sort((a, b) => a.fromMs - b.fromMs || a.toMs - b.toMs),
       },
     };
   });

@@ -245,12 +245,17 @@ export function row(cells: readonly (readonly [text: string, name: string])[]): 
     .join('')}</tr>`;
 }
 
+/** `rows` are HTML. Each cell gets its column's name, which a phone shows in place of the header. */
 export function section(title: string, columns: readonly string[], rows: readonly string[]): string {
-  const heads = columns.map((name) => `<th${name === 'at' ? ' class="number"' : ''}>${name}</th>`);
+  const heads = columns.map((name) => `<th${name === 'at' ? ' class="number"' : ''}>${xmlText(name)}</th>`);
+  const labeled = rows.map((html) => {
+    let index = 0;
+    return html.replaceAll('<td', () => `<td data-label="${xmlText(columns[index++] ?? '')}"`);
+  });
   return [
     `<h2>${title}</h2>`,
-    `<div class="scroll"><table><thead><tr>${heads.join('')}</tr></thead><tbody>`,
-    ...rows,
+    `<div class="scroll"><table class="labeled"><thead><tr>${heads.join('')}</tr></thead><tbody>`,
+    ...labeled,
     '</tbody></table></div>',
   ].join('\n');
 }

@@ -6,16 +6,10 @@
 import type { Box, DrawnLane, Figure, Text } from './figure.js';
 import { layoutClient } from './layout-client.js';
 import { layoutLane } from './layout-lane.js';
+import { layoutSpans, type NamedSpan } from './layout-spans.js';
 import { beside, Rows, SMALL_TEXT, textWidth, ticksOf, xOf, type Scale } from './place.js';
 import type { Lane, Story } from './story.js';
 import { cut, momentText, rangeText } from './words.js';
-
-export interface NamedSpan {
-  readonly fromMs: number;
-  readonly toMs: number;
-  readonly text: string;
-  readonly title: string;
-}
 
 export interface View {
   readonly fromMs: number;
@@ -31,7 +25,6 @@ const WIDTH = 860;
 const RIGHT = 12;
 const ROW = 17;
 const GAP = 8;
-const MOST_ROWS = 6;
 
 export function layoutFigure(story: Story, view: View): Figure {
   const lanes = view.close ? story.lanes.filter((lane) => isBusy(lane, view)) : story.lanes;
@@ -42,8 +35,8 @@ export function layoutFigure(story: Story, view: View): Figure {
   const top = 26;
   let y = top + 4;
 
-  const spans = layoutSpans(view, scale, y);
-  y += spans.height;
+  const spans = layoutSpans(view.spans, scale, y);
+  if (spans.height > 0) y += spans.height + GAP;
   const faults = layoutBands(story, view, scale, y);
   y += faults.height;
   const flags = layoutFlags(story, view, scale, y);
@@ -122,35 +115,6 @@ function nameColumns(lanes: readonly Lane[]): {
   );
   const left = roleX + room([...lanes.map(({ role }) => role), 'client'], roleCharacters, 12);
   return { hostCharacters, roleCharacters, roleX, left };
-}
-
-/**
- * Each piece is a bar, its name in it where it fits, else below, with a line to it. The last ones come nearest to the
- * bars, so that no line goes through a name.
- */
-function layoutSpans(view: View, scale: Scale, y: number): { items: Figure['spans']; height: number } {
-  const height = 15;
-  const rows = new Rows(MOST_ROWS);
-  const items = view.spans
-    .filter(({ fromMs, toMs }) => toMs >= view.fromMs && fromMs <= view.toMs)
-    .toReversed()
-    .map(({ fromMs, toMs, text, title }) => {
-      const x = xOf(scale, fromMs);
-      const width = Math.max(1.5, xOf(scale, toMs) - x);
-      const room = textWidth(text);
-      const box: Box = { x, y, width, height };
-      if (room + 8 <= width) {
-        const inside = { x: x + (width - room) / 2, y: y + 11, text };
-        return { ...box, title, leaderX: undefined, text: inside };
-      }
-      const middle = x + width / 2;
-      const at = beside(middle, room, scale.left, scale.right);
-      const row = rows.place(Math.min(middle, at) - 1, Math.max(middle, at + room) + 6, middle);
-      if (row === undefined) return { ...box, title, leaderX: undefined, text: undefined };
-      return { ...box, title, leaderX: middle, text: { x: at, y: y + height + 12 + row * 13, text } };
-    })
-    .toReversed();
-  return { items, height: items.length === 0 ? 0 : height + rows.used * 13 + GAP };
 }
 
 interface PlacedBand extends Box {

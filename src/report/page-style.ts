@@ -30,7 +30,7 @@ export const PAGE_STYLE = `
 * { box-sizing: border-box; }
 body { margin: 0; background: var(--paper); color: var(--ink); font: 15px/1.55 system-ui, -apple-system, "Segoe UI",
   Roboto, "Helvetica Neue", Arial, sans-serif; }
-main { max-width: 1120px; margin: 0 auto; padding: 40px 28px 72px; }
+main { max-width: 1120px; margin: 0 auto; padding: 40px 28px 72px; overflow-wrap: break-word; }
 h1 { font-size: 27px; line-height: 1.25; font-weight: 650; margin: 6px 0 14px; letter-spacing: -0.01em; }
 h2 { font-size: 17px; font-weight: 650; margin: 44px 0 12px; }
 h3 { font-size: 14.5px; font-weight: 600; margin: 26px 0 8px; }
@@ -56,7 +56,7 @@ p { margin: 0 0 10px; max-width: 74ch; }
 .legend { display: flex; flex-wrap: wrap; gap: 2px 18px; margin: 0 0 10px; padding: 0; list-style: none;
   color: var(--soft); font-size: 13px; }
 .legend li::before { content: ""; display: inline-block; width: 9px; height: 9px; margin-right: 6px; border-radius: 50%;
-  background: var(--key, var(--soft)); }
+  background: var(--key, var(--soft)); print-color-adjust: exact; }
 .key-bad, .key-gap { --key: var(--gap); } .key-wait { --key: var(--looking); } .key-mark { --key: var(--mark); }
 .key-good { --key: var(--active); } .key-ack { --key: var(--ack); }
 .legend .key-ack::before, .legend .key-gap::before { width: 16px; border-radius: 0; }
@@ -74,7 +74,8 @@ svg text { fill: var(--ink); }
 svg .role { fill: var(--soft); }
 .cut { stroke: var(--span-odd); stroke-dasharray: 1 3; }
 .flag { stroke: var(--ink); stroke-dasharray: 4 3; opacity: 0.55; }
-.flag-text, .word, .gap-text { paint-order: stroke; stroke: var(--paper); stroke-width: 3px; stroke-linejoin: round; }
+.flag-text, .word, .gap-text, .outside { paint-order: stroke; stroke: var(--paper); stroke-width: 3px;
+  stroke-linejoin: round; }
 .flag-text { font-weight: 600; }
 .word { font-size: 11px; }
 .span.even { fill: var(--span-even); }
@@ -108,7 +109,9 @@ article + article, .scroll + article { margin-top: 64px; }
 table { border-collapse: collapse; width: 100%; font-size: 14px; }
 th { text-align: left; font-weight: 600; color: var(--soft); font-size: 12.5px; border-bottom: 1px solid var(--line);
   padding: 6px 14px 6px 0; white-space: nowrap; }
-td { border-bottom: 1px solid var(--faint); padding: 6px 14px 6px 0; vertical-align: top; overflow-wrap: anywhere; }
+td { border-bottom: 1px solid var(--faint); padding: 6px 14px 6px 0; vertical-align: top; overflow-wrap: break-word; }
+/* The limit lets a word break only if it is very long. */
+td:not(.number, .unbroken, .name, .held, .not-held) { max-width: 16em; }
 th:last-child, td:last-child { padding-right: 0; }
 .number, .held, .not-held { width: 1%; }
 .number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
@@ -119,6 +122,7 @@ td.not-held { color: var(--bad); font-weight: 650; white-space: nowrap; }
 .t-bad { color: var(--bad); } .t-good { color: var(--good); } .t-dim { color: var(--soft); }
 .t-wait { color: var(--warn); }
 code, pre { font: 13px/1.5 ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", monospace; }
+td:has(details) { width: 60%; }
 pre { background: var(--sheet); border: 1px solid var(--line); border-radius: 8px; padding: 12px 16px; margin: 0;
   white-space: pre-wrap; overflow-wrap: anywhere; }
 .filter { display: none; gap: 10px 18px; align-items: center; flex-wrap: wrap; margin: 0 0 10px; font-size: 13.5px; }
@@ -130,9 +134,9 @@ pre { background: var(--sheet); border: 1px solid var(--line); border-radius: 8p
 tr[hidden] { display: none; }
 footer { margin-top: 52px; color: var(--soft); font-size: 12.5px; border-top: 1px solid var(--line);
   padding-top: 14px; }
-.document { max-width: 820px; margin: 0 auto; overflow-wrap: break-word; }
+.document { max-width: 820px; margin: 0 auto; }
 .document table, .document pre, .document figure { margin-bottom: 16px; }
-.document th { white-space: normal; } .document td { overflow-wrap: normal; }
+.document th { white-space: normal; }
 .document p { white-space: pre-line; } .document > ul { padding-left: 22px; }
 .verdict { font-size: 20px; font-weight: 650; }
 .verdict.passed, .verdict.failed { padding: 10px 16px; border-radius: 8px; }
@@ -146,7 +150,37 @@ footer { margin-top: 52px; color: var(--soft); font-size: 12.5px; border-top: 1p
 .p-detect { fill: #e69f00; } .p-expire { fill: #56b4e9; } .p-elect { fill: #cc79a7; } .p-fence { fill: #0072b2; }
 .p-recover { fill: #8a55c8; } .p-catchUp { fill: #d8cb2a; } .p-serve { fill: #009e73; } .p-other { fill: #99a3ae; }
 .p-endless { fill: var(--gap); opacity: 0.55; }
-@media (max-width: 700px) { main { padding: 22px 14px 48px; } figure { overflow-x: auto; } svg { min-width: 680px; } }
-@media print { main { max-width: none; padding: 0; } .filter, .scripted .filter { display: none; }
-  figure, pre, tr { break-inside: avoid; } h2, h3 { break-after: avoid; } }
+@media screen and (max-width: 700px) {
+  main { padding: 22px 14px 48px; }
+  figure { overflow-x: auto; }
+  figure > svg { min-width: 680px; }
+  figcaption { position: sticky; left: 0; }
+  figcaption::before { content: "Scroll sideways for the rest. "; font-weight: 600; }
+  .labeled, .labeled tbody { display: block; }
+  .labeled thead { display: none; }
+  .labeled tr { display: flex; flex-wrap: wrap; gap: 4px 18px; padding: 10px 0; border-top: 1px solid var(--line); }
+  .labeled td[data-label][data-label] { width: auto; max-width: 100%; padding: 0; border: 0; text-align: left;
+    white-space: normal; }
+  .labeled td:empty { display: none; }
+  .labeled td:has(details) { flex-basis: 100%; }
+  .labeled td[data-label=""] { align-self: end; }
+  .labeled tr:has(details) td::before { content: none; }
+  .labeled td::before { content: attr(data-label); display: block; color: var(--soft); font-size: 11.5px;
+    font-weight: 400; }
+  .events tr:not([hidden]) { display: flex; flex-wrap: wrap; border-bottom: 1px solid var(--faint); }
+  .events :is(th, td):nth-child(n) { width: auto; max-width: 100%; border: 0; }
+  .events :is(th, td):not(:last-child) { min-width: 4.4em; text-align: left; }
+  .events td:last-child { flex: 1 1 13em; min-width: 0; }
+}
+@media print {
+  main { max-width: none; padding: 0; }
+  .filter label { display: none; }
+  figure, pre, tr { break-inside: avoid; }
+  h2, h3, .legend, .filter { break-after: avoid; }
+  table, .events td { font-size: 12px; }
+  td.name { white-space: normal; }
+  pre { font-size: 10.5px; padding: 6px 10px; }
+  summary { list-style: none; }
+  details::details-content { content-visibility: visible; }
+}
 `;

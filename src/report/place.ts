@@ -59,15 +59,14 @@ export class Rows {
     return this.#rows.length;
   }
 
-  /** Undefined: there is room in none of them. `leaderX`: a line comes down to it through the rows above. */
-  place(from: number, to: number, leaderX?: number): number | undefined {
+  /** Undefined: there is room in none of them. */
+  place(from: number, to: number): number | undefined {
     for (let row = 0; row < this.#most; row++) {
       const taken = this.#rows[row] ?? [];
       if (taken.every(([start, end]) => from >= end || to <= start)) {
         this.#rows[row] = [...taken, [from, to]];
         return row;
       }
-      if (leaderX !== undefined && taken.some(([start, end]) => leaderX > start && leaderX < end)) return undefined;
     }
     return undefined;
   }

@@ -148,11 +148,9 @@ describe('places', () => {
     }
   });
 
-  test('rows keep pieces apart, and lines off other words', () => {
+  test('rows keep pieces apart', () => {
     const rows = new Rows(2);
     expect([rows.place(0, 10), rows.place(5, 15), rows.place(10, 20), rows.place(6, 7)]).toEqual([0, 1, 0, undefined]);
-    const led = new Rows(3);
-    expect([led.place(0, 50), led.place(20, 60, 60), led.place(10, 30, 25)]).toEqual([0, 1, undefined]);
   });
 
   test('a text beside the border goes to the other side', () => {
