@@ -309,7 +309,7 @@ function journals({ ha, config, sharedEdits, writer, directories }: NameNodeCore
 }
 
 /** Mirrors IPCLoggerChannel.appendReport, including its unbalanced parenthesis. */
-function channelReport({ address, ackedTxid, lagTxns, lagMs, outOfSync }: LoggerStatus): string {
+export function channelReport({ address, ackedTxid, lagTxns, lagMs, outOfSync }: LoggerStatus): string {
   const behind = ackedTxid === 0n ? ' (never written' : ` (${lagTxns} txns/${Math.round(lagMs)}ms behind)`;
   const resync = outOfSync ? ' (will try to re-sync on next segment)' : '';
   return `${address} (Written txid ${ackedTxid}${lagTxns > 0n ? behind : ''}${resync})`;

@@ -27,5 +27,7 @@ test.skipIf(chromium === undefined)(
     // The old active has written nothing since, so only the JournalNodes know that it was replaced.
     await cluster.transition(1, 'ACTIVE');
     await shows(0, '', /replaced Overview .*has taken over.*(QJM to \S+ newer writer .*){3}/);
+    for (const node of cluster.journalNodes.splice(1)) await node?.stop();
+    await shows(1, '#datanodes', /active, no quorum Overview .*cannot write to a majority/);
   },
 );

@@ -167,7 +167,7 @@ describe.skipIf(chromium === undefined)('in Chromium (skipped where it is not in
       const [nodes, overview] = [await open('#datanodes'), await open('#overview')];
       const [one, three] = [await open(`#browse/${fault}/one`), await open(`#browse/${fault}/three`)];
       await textOf(nodes, 'tbody .good').toBe('In Service|In Service|In Service');
-      const holder = await one.innerText('tbody td:last-child');
+      const [holder = ''] = (await one.innerText('tbody td:last-child')).split(' ');
       const undo = await inject(`dn${/\d/.exec(holder)?.[0]}`);
       await textOf(nodes, 'tbody .bad').toBe('no answer');
       await textOf(nodes, 'tbody .good').toBe('In Service|In Service');

@@ -4,6 +4,7 @@
  */
 import { hasCode, LabError } from '../../../base/errors.js';
 import { endpointText } from '../../../base/host-port.js';
+import type { LoggerStatus } from '../../../journal/writer/api.js';
 import { failureOf } from '../../../journal/writer/logger-client.js';
 import { parseQuorumJournalUri } from '../../../journal/writer/uri.js';
 import { qjournalProtocol } from '../../../wire/hadoop/protocols/qjournal.js';
@@ -12,6 +13,7 @@ import { httpRequest } from '../../../wire/http/client.js';
 import type { HttpResponse } from '../../../wire/http/server.js';
 import type { DataNode } from '../../blocks/data-node.js';
 import type { NameNodeCore } from '../../core.js';
+import { channelReport } from '../beans.js';
 
 /** For connecting, and again for the answer. The page's own timeout is longer than both together. */
 const TIMEOUT_MS = 1500;
@@ -21,7 +23,8 @@ interface JournalNodeProbe {
   readonly address: string;
   /** `reachable` is all that a NameNode can confirm while it is not the writer. */
   readonly state: 'in sync' | 'behind' | 'out of sync' | 'newer writer' | 'reachable' | 'error' | 'no answer';
-  readonly error?: string;
+  /** Its error, or else what it has acknowledged to this NameNode. */
+  readonly report: string | undefined;
 }
 
 type DataNodeState = 'live' | 'no heartbeat' | 'no answer' | 'unknown';
@@ -49,27 +52,31 @@ async function probeJournalNodes(core: NameNodeCore): Promise<readonly JournalNo
     connectRetriesOnTimeouts: 0,
   });
   const request = { jid: { identifier: journalId } };
-  const probes = nodes.map(async (node, index): Promise<JournalNodeProbe> => {
-    const address = endpointText(node);
-    try {
-      const answer = await rpc.call(qjournalProtocol, 'getJournalState', node, request, { timeoutMs: TIMEOUT_MS });
-      return { address, state: journalNodeState(core, index, answer.lastPromisedEpoch) };
-    } catch (error) {
-      if (!(error instanceof LabError)) throw error;
-      return hasCode(error, 'REMOTE')
-        ? { address, state: 'error', error: failureOf(error).message }
-        : { address, state: 'no answer' };
-    }
+  const answers = await Promise.all(
+    nodes.map((node) =>
+      rpc.call(qjournalProtocol, 'getJournalState', node, request, { timeoutMs: TIMEOUT_MS }).then(
+        ({ lastPromisedEpoch }) => lastPromisedEpoch,
+        (error: LabError) => error,
+      ),
+    ),
+  );
+  rpc.close();
+  const journal = core.ha.state === 'ACTIVE' ? core.sharedEdits.journal : undefined;
+  const epoch = journal?.epoch ?? 0n;
+  const statuses = epoch === 0n ? [] : (journal?.status() ?? []);
+  return nodes.map((node, index): JournalNodeProbe => {
+    const [address, answer, status] = [endpointText(node), answers[index], statuses[index]];
+    const report = status && channelReport(status);
+    if (typeof answer === 'bigint') return { address, state: journalNodeState(status, epoch, answer), report };
+    if (hasCode(answer, 'REMOTE')) return { address, state: 'error', report: failureOf(answer).message };
+    return { address, state: 'no answer', report };
   });
-  return Promise.all(probes).finally(() => rpc.close());
 }
 
-function journalNodeState(core: NameNodeCore, index: number, promisedEpoch: bigint): JournalNodeProbe['state'] {
-  const journal = core.ha.state === 'ACTIVE' ? core.sharedEdits.journal : undefined;
-  const status = journal?.status()[index];
-  if (journal === undefined || status === undefined || journal.epoch === 0n) return 'reachable';
-  if (promisedEpoch > journal.epoch) return 'newer writer';
-  if (status.outOfSync || promisedEpoch < journal.epoch) return 'out of sync';
+function journalNodeState(status: LoggerStatus | undefined, own: bigint, promised: bigint): JournalNodeProbe['state'] {
+  if (status === undefined) return 'reachable';
+  if (promised > own) return 'newer writer';
+  if (status.outOfSync || promised < own) return 'out of sync';
   return status.lagTxns > 0n ? 'behind' : 'in sync';
 }
 

@@ -58,11 +58,9 @@ function upgradeNote({ startTime, createdRollbackImages }) {
 
 function journalRows(all) {
   const journals = JSON.parse(all.NameNodeInfo.NameJournalStatus);
-  const [segment, reports = ''] = journals.find(({ manager }) => manager.startsWith('QJM'))?.stream.split('\n') ?? [];
-  const shared = all.probe.journalNodes.map(({ address, state, error }, at) => {
-    const report = reports.split(', ')[at];
-    return ['QJM to ' + address, stateWord(state), error ?? (report ? segment + report : '')];
-  });
+  const segment = journals.find(({ manager }) => manager.startsWith('QJM'))?.stream.split('\n')[0] ?? '';
+  const shared = all.probe.journalNodes.map(({ address, state, report }) =>
+    ['QJM to ' + address, stateWord(state), report === undefined ? '' : segment + report]);
   const local = journals.filter(({ manager }) => !manager.startsWith('QJM')).map(({ manager, stream, disabled }) => [
     manager.replace(/^FileJournalManager\(root=(.*)\)$/, '$1'),
     stateWord(disabled === 'true' ? 'out of sync' : stream === 'null' ? 'not written' : 'in sync'),

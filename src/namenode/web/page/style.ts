@@ -53,5 +53,9 @@ input[name=path] { flex: 1 1 16rem; min-width: 0; }
 button { font: inherit; color: #fff; background: light-dark(#0b66c3, #2b6fb5); border: 0; border-radius: 6px;
   padding: .3rem .9rem; cursor: pointer; }
 code { font: .9em ui-monospace, monospace; }
+@media print {
+  header, main { padding-inline: 0; } table { font-size: 12px; } th, td { white-space: normal; }
+  td .bar { width: 4rem; } .bar { print-color-adjust: exact; } section { break-inside: avoid; }
+}
 footer { max-width: 72rem; margin: 0 auto; padding: 0 1.25rem 2rem; color: var(--soft); display: flex; gap: 1rem; }
 `;
