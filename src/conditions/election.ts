@@ -41,7 +41,7 @@ export const ELECTION = {
       'slow-disk': { remedies: ["Put ZooKeeper's dataLogDir on a dedicated disk.", CHECK_SESSION] },
       'ensemble': {
         remedies: [
-          'Find out why the ZooKeeper servers lost contact. A follower leaves after syncLimit ticks without its leader.',
+          'Find out why the ZooKeeper servers lost contact. A follower waits syncLimit ticks for its leader.',
           CHECK_SESSION,
         ],
       },

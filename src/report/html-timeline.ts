@@ -117,10 +117,14 @@ function nearBy(result: RunResult, story: Story): readonly NearBy[] {
   const views = failovers.slice(0, NEAR_BY).map((failover, index): NearBy => {
     const phases = phasesOf(failover);
     const unknown = unknownSpans(failover);
+    const captions = [
+      ...unknown.map(({ title }) => title),
+      ...phases.map(({ phase }) => phaseCaption(failover, phase)),
+    ];
     const name = nameOf(failover, index, failovers.length);
     return {
       title: name.charAt(0).toUpperCase() + name.slice(1),
-      caption: `${[...unknown.map(({ title }) => title), ...phases.map(({ phase }) => phaseCaption(failover, phase))].join('; ')}.`,
+      caption: `${captions.join('; ')}.`,
       view: {
         ...around(failover.beganMs, failover.times.totalMs),
         spans: phases

@@ -1,4 +1,4 @@
-/** The named spans of a timeline: a bar each, with its label inside if it fits, and otherwise below on a leader line. */
+/** The named spans of a timeline: a bar each, with its label inside it, or else below it on a leader line. */
 import type { Figure } from './figure.js';
 import { textWidth, xOf, type Scale } from './place.js';
 

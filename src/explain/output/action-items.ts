@@ -1,9 +1,9 @@
 /** The action items of an incident or a problem: its remedies, and then what to do about its configuration keys. */
+import { type KeyAdvice, keyAdviceOf } from '../../conditions/key-advice.js';
 import type { Claim } from '../incident.js';
 import { groupBy } from '../observation.js';
 import { listText } from '../words.js';
 import type { ExplainedIncident, Setting } from './explanation.js';
-import { type KeyAdvice, keyAdviceOf } from './key-advice.js';
 import { sourceOf } from './wording.js';
 
 type Advised = Pick<Claim, 'condition' | 'remedies' | 'keys'>;

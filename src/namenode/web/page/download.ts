@@ -1,5 +1,5 @@
 /** The part of the page's script that downloads a file. A plain link would hide a failure from the page. */
-export const DOWNLOAD = String.raw`
+export const DOWNLOAD = `
 const DOWNLOAD_IDLE_MS = 15000;
 /** The notice about the latest download of each path. */
 const downloads = new Map();

@@ -1,5 +1,5 @@
 /** The part of the page's script that updates the document in place, which keeps the selection, focus and input. */
-export const PATCH = String.raw`
+export const PATCH = `
 const keyOf = (node) => node.nodeName + ' ' + (node.dataset?.key ?? '');
 
 /** Makes the children of parent equal to wanted. Nodes with the same name and data-key are kept, in their order. */

@@ -1,5 +1,5 @@
 /** The part of the page's script that polls. Every tab shows only what its last poll confirmed. */
-export const POLL = String.raw`
+export const POLL = `
 const PAGES = { overview, datanodes, startup, browse };
 /* Of Hadoop's own pages, which old links mean: dfshealth.html#tab-datanode, explorer.html#/user. */
 const OTHERWISE = { '': 'browse', 'tab-datanode': 'datanodes', 'tab-startup-progress': 'startup' };

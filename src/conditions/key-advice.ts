@@ -1,7 +1,7 @@
 /** What to do about each configuration key of a condition, and why. */
-import { citeRunbook } from '../../base/runbooks.js';
-import * as timers from '../../base/timer-keys.js';
-import * as keys from '../../conditions/keys.js';
+import { citeRunbook } from '../base/runbooks.js';
+import * as timers from '../base/timer-keys.js';
+import * as keys from './keys.js';
 
 export interface KeyAdvice {
   readonly keys: readonly string[];
