@@ -54,7 +54,7 @@ button { font: inherit; color: #fff; background: light-dark(#0b66c3, #2b6fb5); b
   padding: .3rem .9rem; cursor: pointer; }
 code { font: .9em ui-monospace, monospace; }
 @media print {
-  header, main { padding-inline: 0; } table { font-size: 12px; } th, td { white-space: normal; }
+  table { font-size: 12px; } th, td:not(.number) { white-space: normal; } code, td span { white-space: nowrap; }
   td .bar { width: 4rem; } .bar { print-color-adjust: exact; } section { break-inside: avoid; }
 }
 footer { max-width: 72rem; margin: 0 auto; padding: 0 1.25rem 2rem; color: var(--soft); display: flex; gap: 1rem; }
