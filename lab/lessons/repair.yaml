@@ -30,11 +30,11 @@ steps:
       en: Every daemon runs, and every host reads the files. Type `verify`.
       zh: 所有进程都在运行，每台主机也都能读到文件。请输入 `verify`。
     done:
-      en: Each NameNode has taken over from the other, and every host still reads the files.
-      zh: 两个 NameNode 都成功接管过对方，每台主机也依然能读到文件。
+      en: In a repaired cluster, each NameNode takes over from the other, and every host still reads the files.
+      zh: 集群修好之后，两个 NameNode 都能接管对方，每台主机也依然能读到文件。
 
 outro:
   en: >-
-    `halab check` and `halab dash` work again. If your teacher wants the result, type
+    After the repair, `halab check` and `halab dash` work again. If your teacher wants the result, type
     `halab learn --hand-in FILE --student NAME` after you have left the lesson. Another `--seed` gives another broken cluster.
-  zh: 现在可以使用 `halab check` 和 `halab dash` 了。如果需要交作业，请在退出本课之后执行 `halab learn --hand-in 文件名 --student 姓名`。换一个 `--seed`，就会得到另一个故障集群。
+  zh: 修好之后，就可以使用 `halab check` 和 `halab dash` 了。如果需要交作业，请在退出本课之后执行 `halab learn --hand-in 文件名 --student 姓名`。换一个 `--seed`，就会得到另一个故障集群。

@@ -25,6 +25,7 @@ pre {
   margin: 0 0 .6em; padding: .5em .8em; border-radius: 8px; background: var(--tint);
   font-size: 14px; white-space: pre-wrap;
 }
+pre .word { display: inline-block; max-width: 100%; }
 pre [data-prompt]::before { content: attr(data-prompt) " "; color: var(--soft); }
 button, .button {
   display: inline-block; min-height: 44px; padding: 8px 16px; border: 1px solid var(--line); border-radius: 8px;

@@ -13,7 +13,8 @@ test.skipIf(chromium === undefined)(
     const page = await openHtml(browser, await coursePage(listLessons(), 'en'), DESKTOP);
     await settled(page);
     await shows(page, '.status', /^nn1 is the active NameNode/);
-    await shows(page, '[data-id=jn1]', 'epoch 1');
+    await shows(page, '[data-id=jn1]', 'JN epoch 1');
+    await shows(page, '[data-id=zk1]', 'ZK epoch 1');
     await shows(page, '[data-id=client]', 'writing, to nn1');
     await page.click('[name=kill]');
     // These phases take milliseconds.

@@ -62,6 +62,20 @@ describe.skipIf(chromium === undefined)('in a browser', () => {
     expect(await page.evaluate(`performance.getEntriesByType('resource').length`)).toBe(0);
   });
 
+  test('a phone breaks no command inside an option', async () => {
+    const page = await show(PHONE);
+    await go(page, 'failover');
+    const linesOfOption = `(() => {
+      const walker = document.createTreeWalker(document.querySelector('section pre'), NodeFilter.SHOW_TEXT);
+      while (!walker.nextNode().data.includes('-getAll'));
+      const range = new Range();
+      range.setStart(walker.currentNode, walker.currentNode.data.indexOf('-getAll'));
+      range.setEnd(walker.currentNode, walker.currentNode.length);
+      return range.getClientRects().length;
+    })()`;
+    expect(await page.evaluate(linesOfOption)).toBe(1);
+  });
+
   test("every lesson's diagram and controls fit a phone, in both languages", async () => {
     const page = await show(PHONE);
     const outside = `[...document.querySelectorAll('svg text, button, pre, p')].filter((each) => {

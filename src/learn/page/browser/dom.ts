@@ -31,9 +31,19 @@ export const prose = (source: string): readonly Child[] =>
 
 export const paragraph = (text: string, className = ''): HTMLElement => html('p', { class: className }, ...prose(text));
 
+/** A browser would break a line after the hyphen of an option. */
+const unbrokenWords = (line: string): readonly Child[] =>
+  line.split(/( +)/).map((part) => (part.includes('-') ? html('span', { class: 'word' }, part) : part));
+
 /** The style sheet draws the prompts, so that they are not copied with the commands. */
 export const commandBlock = (commands: readonly { readonly host?: string; readonly line: string }[]): HTMLElement =>
-  html('pre', {}, ...commands.map(({ host, line }) => html('div', { 'data-prompt': host ? `[${host}]$` : '$' }, line)));
+  html(
+    'pre',
+    {},
+    ...commands.map(({ host, line }) =>
+      html('div', { 'data-prompt': host ? `[${host}]$` : '$' }, ...unbrokenWords(line)),
+    ),
+  );
 
 /** No lesson has an empty id, so this names none. */
 export const LIST_HASH = '#/lessons';

@@ -54,7 +54,7 @@ export function roleLook(picture: Picture, role: PictureRole, tool: Tool, words:
   const marks = `${holdsLock ? ' locked' : ''}${picture.failover.wait?.role === name ? ' waiting' : ''}`;
   if (process === 'dead' || process === 'stopped')
     return { tone: `bad down${marks}`, name, state: `✕ ${words.dead}`, verb: 'start', command: ['start', name] };
-  const epochText = epoch === undefined ? '' : `epoch ${epoch}`;
+  const epochText = epoch === undefined ? '' : `${kind === 'zookeeper' ? 'ZK' : 'JN'} epoch ${epoch}`;
   const detail = kind === 'zkfc' ? (holdsLock ? words.holdsLock : words.noLock) : epochText;
   if (process === 'paused')
     return { tone: `frozen${marks}`, name, state: words.frozen, detail, verb: 'resume', command: ['resume', name] };
