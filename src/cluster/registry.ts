@@ -3,11 +3,15 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readlinkSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { nearestWord } from '../base/nearest.js';
+import { orElse } from '../base/or-else.js';
 import { entriesIn } from './directory/old-lab.js';
 import { isPresent } from './state/is-present.js';
 import { placeOf, stateDir, stateHome, type LabPlace } from './state/state-dir.js';
 import { readPidFile } from './process/pid-file.js';
 import { canonical, labProcesses } from './process/strays.js';
+
+/** The state home also has files, such as the progress of lessons, and a link may lead to anything. */
+const hasLab = (dir: string): boolean => orElse(() => isPresent(stateDir(dir).labFile), false);
 
 /** No lab name begins with a dot. */
 const linksDir = (env: NodeJS.ProcessEnv): string => join(stateHome(env), '.labs');
@@ -48,7 +52,7 @@ export function knownLabs(env: NodeJS.ProcessEnv = process.env): readonly KnownL
     ...entriesIn(linksDir(env)).flatMap((entry) =>
       entry.isSymbolicLink() ? [readlinkSync(join(linksDir(env), entry.name))] : [],
     ),
-  ].filter((dir) => isPresent(stateDir(dir).labFile));
+  ].filter(hasLab);
   const labs = new Map<string, KnownLab>(stored.map((dir) => [canonical(dir), { dir, processes: 0 }]));
   for (const variables of labProcesses().values()) {
     const dir = variables.HALAB_DIR;
@@ -68,7 +72,7 @@ export function similarLab(dir: string, env: NodeJS.ProcessEnv): string | undefi
   if (dirname(dir) !== home) return undefined;
   const names = entriesIn(home)
     .map(({ name }) => name)
-    .filter((name) => name !== basename(dir) && isPresent(stateDir(join(home, name)).labFile));
+    .filter((name) => name !== basename(dir) && hasLab(join(home, name)));
   return nearestWord(basename(dir), names);
 }
 
