@@ -30,6 +30,8 @@ export type HttpPart<Head> =
 
 /** Bytes of a head, start line included: what Hadoop's own web servers allow. */
 const MAX_HEAD_BYTES = 64 * 1024;
+/** The longest method and the space after it. */
+const START_BYTES = 21;
 const MAX_HEADERS = 200;
 const MAX_CHUNK_LINE = 1024;
 const MAX_BODY_PART = 64 * 1024;
@@ -77,7 +79,10 @@ abstract class Parser<Head extends { readonly headers: HttpHeaders }> {
       switch (state.kind) {
         case 'head': {
           const text = this.#until('\r\n\r\n', MAX_HEAD_BYTES);
-          if (text === undefined) return undefined;
+          if (text === undefined) {
+            this.checkStart(this.#queue.peek(Math.min(this.#queue.length, START_BYTES)).toString('latin1'));
+            return undefined;
+          }
           const lines = text.split('\r\n');
           const head = this.parseHead(lines.shift() ?? '', parseHeaders(lines));
           this.#state = bodyState(this.bodyKind(head), head.headers);
@@ -129,6 +134,9 @@ abstract class Parser<Head extends { readonly headers: HttpHeaders }> {
     }
   }
 
+  /** Throws if no head can begin with this text. */
+  protected checkStart(_start: string): void {}
+
   protected abstract parseHead(startLine: string, headers: HttpHeaders): Head;
   /** none: no body whatever the headers say. */
   protected abstract bodyKind(head: Head): 'none' | 'request' | 'response';
@@ -148,6 +156,11 @@ abstract class Parser<Head extends { readonly headers: HttpHeaders }> {
 }
 
 export class RequestParser extends Parser<RequestHead> {
+  /** A client of another protocol never ends the line. Jetty also refuses it at its first illegal character. */
+  protected override checkStart(start: string): void {
+    if (!/^[A-Za-z]{0,20}( |$)/.test(start)) throw malformed('invalid request line');
+  }
+
   protected parseHead(startLine: string, headers: HttpHeaders): RequestHead {
     const parts = /^([A-Za-z]{1,20}) (\S+) HTTP\/(1\.[01])$/.exec(startLine);
     if (parts === null) throw malformed('invalid request line');

@@ -93,3 +93,12 @@ test('damaged bytes are read, awaited or refused, never anything else', async ()
     { numRuns: 2000 },
   );
 });
+
+test.for([
+  ['Hadoop RPC', 'hrpc\x09\x00\x00'],
+  ['ZooKeeper', '\x00\x00\x00\x2d'],
+  ['TLS', '\x16\x03\x01'],
+  ['a four-letter word', 'ruok\n'],
+])('a client of %s is refused before it ends a line', ([, start]) => {
+  expect(() => parse(new RequestParser(), Buffer.from(start, 'latin1'), 1)).toThrow('invalid request line');
+});
