@@ -18,6 +18,7 @@ import { rolesOfPlan, type PlannedRole } from './plan/plan.js';
 import { unregisterLab } from './registry.js';
 import { shutDownRoles } from './shut-down.js';
 import { strayProcesses } from './process/strays.js';
+import { killUnrecorded } from './process/unrecorded.js';
 
 export interface Downed {
   /** Ids of those that had to be killed. */
@@ -82,6 +83,7 @@ const UNDO_LIMIT_MS = 2000;
 
 /** Stops the roles of a start that has failed or died, and what ran only for them. The caller holds the lab's lock. */
 export async function undoStart(lab: Lab, roles: readonly PlannedRole[]): Promise<void> {
+  await killUnrecorded(lab, roles);
   await shutDownRoles(lab, roles, UNDO_LIMIT_MS);
   for (const [runtime, its] of byRuntime(roles)) await runtime.afterFailedStart?.(lab, its);
 }

@@ -16,6 +16,7 @@ import { readEventFile, rotateLabEvents, writeLabEvent } from './process/lab-eve
 import { readPidFile } from './process/pid-file.js';
 import { markLog } from './process/ready.js';
 import { removeRolePids, writeRolePids } from './process/role-pid-files.js';
+import { withLaunchMark } from './process/unrecorded.js';
 import { ownSettingsFile, pidFile } from './state/state-dir.js';
 import type { LaunchOptions, Prepared, PrepareOptions, Progress, RoleProcess } from './runtime/runtime.js';
 import { byRuntime, runtimeOf } from './runtime/select.js';
@@ -77,15 +78,18 @@ export function launch(
   nameLog(lab, role);
   rotateLabEvents(lab.dir);
   markLog(lab, role);
-  const started = runtimeOf(role).launch(lab, role, { ...options, args: options.args ?? startArguments(lab, role) });
+  const started = withLaunchMark(lab, role, () => {
+    const child = runtimeOf(role).launch(lab, role, { ...options, args: options.args ?? startArguments(lab, role) });
+    try {
+      writeRolePids(lab, role, child.pid);
+    } catch (error) {
+      // Without a pid file, no command could stop it.
+      process.kill(child.pid, 'SIGKILL');
+      throw diskError(error, path);
+    }
+    return child;
+  });
   const { pid } = started;
-  try {
-    writeRolePids(lab, role, pid);
-  } catch (error) {
-    // Without a pid file, no command could stop it.
-    process.kill(pid, 'SIGKILL');
-    throw diskError(error, path);
-  }
   writeLabEvent(lab, { type: 'RoleLaunched', target: role.id, pid });
   // Every killed role leaves its pid file, so only that of an unknown process is reported.
   if (before.kind === 'stale' && before.pid !== undefined && !wasLaunched(lab, before.pid))

@@ -11,6 +11,7 @@ import { writeMyId } from './first-use.js';
 import { withStoredReleases, type Lab } from './lab.js';
 import { underLabLock } from './process/lab-lock.js';
 import { checkRuntimes, launch, prepareRoles, warnOfOwnKeys } from './launch.js';
+import { killUnrecorded } from './process/unrecorded.js';
 import { readPidFile } from './process/pid-file.js';
 import { removeRolePids } from './process/role-pid-files.js';
 import { rolesOfPlan, type PlannedRole } from './plan/plan.js';
@@ -105,6 +106,7 @@ async function launchOne(opened: Lab, planned: PlannedRole, options: StartOption
   const role = rolesOfPlan(lab.plan).find(({ id }) => id === planned.id) ?? planned;
   const found = readPidFile(pidFile(lab.dir, role.id));
   if (found.kind === 'alive') return { role, pid: found.pid, ran: true };
+  await killUnrecorded(lab, [role]);
   await checkPortsOf(lab.plan, role);
   if (role.kind === 'zookeeper') writeMyId(lab, role);
   const [prepared] = await prepareRoles(lab, [role], options);

@@ -15,6 +15,7 @@ import { citingOriginals, reworded } from './plan/copy-places.js';
 import type { Described } from './plan/draft.js';
 import { rolesToRun } from './plan/plan.js';
 import { takeLabLock } from './process/lab-lock.js';
+import { killUnrecorded } from './process/unrecorded.js';
 import { checkRuntimes, prepareRoles } from './launch.js';
 import { lowDiskText, withLowDisk } from './low-disk.js';
 import type { LabStatus } from './status.js';
@@ -47,6 +48,7 @@ export async function bringUp(opened: Lab, described: Described, options: UpOpti
 async function start(launcher: Launcher, described: Described): Promise<LabStatus> {
   const { lab, options, signal } = launcher;
   const all = rolesToRun(lab.plan);
+  await killUnrecorded(lab, all);
   await launcher.resume(all);
   const missing = all.filter((role) => !launcher.isRunning(role));
   await checkRuntimes(lab, missing, { notice: options.onProgress });

@@ -158,6 +158,8 @@ export const hostPath = (dir: string, host: string, ...path: readonly string[]):
 export const pidFile = (dir: string, id: string): string => join(dir, NAMES.pids, `${component(id)}.pid`);
 /** Holds the pid that was last copied to the role's host (process/role-pid-files.ts). */
 export const pidCopiedFile = (dir: string, id: string): string => `${pidFile(dir, id)}.copied`;
+/** Exists while a role has been started and has no pid file yet (process/unrecorded.ts). */
+export const launchMarkFile = (dir: string, id: string): string => `${pidFile(dir, id)}.launching`;
 /** What a process waits at before it begins (gate.ts). */
 export const gateFile = (dir: string, id: string): string => join(dir, NAMES.pids, `${component(id)}.gate`);
 /** What `docker` or `poweroff` has done to a container (container-state.ts). */

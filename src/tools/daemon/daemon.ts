@@ -18,6 +18,7 @@ import { runtimeOf } from '../../cluster/runtime/select.js';
 import { scriptPidFile } from '../../cluster/process/installations.js';
 import { readPidFile, removePidFile, writePidFile, type PidFileState } from '../../cluster/process/pid-file.js';
 import { readScriptPid, removeRolePids } from '../../cluster/process/role-pid-files.js';
+import { killUnrecorded } from '../../cluster/process/unrecorded.js';
 import { withStoredReleases } from '../../cluster/lab.js';
 import { rolesOfPlan, type PlannedRole } from '../../cluster/plan/plan.js';
 import { lastError } from '../../cluster/process/ready.js';
@@ -220,6 +221,7 @@ async function launchOnce(
   forgetPid(daemon);
   if (daemon.place !== undefined) {
     const { here, role } = daemon.place;
+    await killUnrecorded(here.lab, [role]);
     await releasePorts(here.lab.dir, [role.host]);
     try {
       await checkPortsOf(here.lab.plan, role);
