@@ -12,7 +12,7 @@ export const millisecondsOf = (duration: Duration, what: string): number =>
 export function namesOf(target: Target): readonly string[] {
   const names = [target].flat().flatMap((word) => word.split(',').filter((name) => name !== ''));
   if (names.length > 0) return names;
-  throw new LabError('USAGE', 'Missing target.', { remedy: 'Name a process (nn1), a host (m1) or an alias (active).' });
+  throw new LabError('USAGE', 'Missing target.', { remedy: 'Name a process, a host or an alias such as active.' });
 }
 
 const partiesOf = (arena: Arena, target: Target): Promise<readonly Party[]> => arena.parties(namesOf(target));

@@ -1,6 +1,7 @@
 /** Where a NameNode keeps its namespace: the keys of its directories and of its edits. */
 import { LabError } from '../base/errors.js';
 import type { Configuration } from '../config/hadoop/contract.js';
+import { exampleJournal, hostsNamedIn } from '../config/hadoop/examples.js';
 import { keySet, nameNodeIds } from '../config/hadoop/nameservice.js';
 import { pathOf } from '../config/hadoop/storage-keys.js';
 
@@ -55,7 +56,7 @@ function sharedEditsOf(conf: Configuration, withHa: boolean, key: string): strin
       conf,
       'dfs.namenode.shared.edits.dir',
       'is not set, and HA needs shared edits',
-      'set it to qjournal://m1:8485;m2:8485;m3:8485/JOURNAL',
+      `set it to ${exampleJournal(hostsNamedIn(conf))}`,
     );
   }
   if (!withHa)
@@ -70,7 +71,7 @@ function sharedEditsOf(conf: Configuration, withHa: boolean, key: string): strin
       conf,
       key,
       `"${text}" is not a quorum journal, and no other shared edits are supported`,
-      'use qjournal://m1:8485;m2:8485;m3:8485/JOURNAL',
+      `use ${exampleJournal(hostsNamedIn(conf))}`,
     );
   }
   return text;

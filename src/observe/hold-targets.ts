@@ -34,7 +34,7 @@ export async function resolveHold(
   const named = (await resolveRoles(map, targets, look)).filter(isNameNode);
   if (named.length === 0)
     throw new LabError('USAGE', `Cannot hold ${state}: the target "${targets.join(',')}" includes no NameNode`, {
-      remedy: 'Name a NameNode (nn1), its host (m1) or an alias (active, standby, namenode).',
+      remedy: 'Name a NameNode, its host or an alias (active, standby, namenode).',
     });
   const services = mappedServices(map)
     .filter(({ nameservice }) => named.some((role) => serves(role, nameservice)))

@@ -5,6 +5,7 @@ import { zkfcConfigOn } from '../cluster/plan/election-auth.js';
 import type { Drafted } from '../cluster/plan/draft.js';
 import { checkNames } from '../cluster/plan/names.js';
 import type { PlannedRole } from '../cluster/plan/plan.js';
+import { exampleQuorum, hostsNamedIn } from '../config/hadoop/examples.js';
 import { keySet, parseHostPort, sameHost } from '../config/hadoop/nameservice.js';
 import type { QuorumPeerConfig } from '../config/quorum-peer-config.js';
 import { dataNodeConfigFrom } from '../datanode/config.js';
@@ -104,7 +105,7 @@ function checkElection(drafted: Drafted, config: ZkfcConfig, schemes: readonly s
     const unknown = used.find(({ scheme }) => schemes !== undefined && ![...schemes, ...more].includes(scheme));
     if (unknown !== undefined) throw new LabError('BAD_CONFIG', `ZooKeeper has no scheme "${unknown.scheme}"`);
   };
-  check('ha.zookeeper.quorum', 'write m1:2181,m2:2181,m3:2181', () => {
+  check('ha.zookeeper.quorum', `write ${exampleQuorum(hostsNamedIn(conf))}`, () => {
     const { servers } = parseConnectString(config.quorum ?? '');
     // The draft has checked the key without a suffix.
     if (config.quorum === conf.get('ha.zookeeper.quorum')) return;

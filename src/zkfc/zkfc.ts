@@ -4,6 +4,7 @@
  * 3.3.6, exit codes and messages included.
  */
 import { LabError } from '../base/errors.js';
+import { exampleQuorum } from '../config/hadoop/examples.js';
 import type { Host } from '../host/host.js';
 import type { RunningRole } from '../host/role.js';
 import { parseConnectString } from '../zookeeper/client/connect-string.js';
@@ -45,16 +46,18 @@ export function checkAutoFailover(config: ZkfcConfig, text: string): void {
 
 /** Rejects LabError `BAD_CONFIG` for a quorum, an ACL or credentials that cannot be used. */
 export async function electorConfigFrom(host: Host, config: ZkfcConfig): Promise<ElectorConfig> {
+  const example = (): string =>
+    exampleQuorum([config.local, ...config.others].map(({ address }) => address.host).sort());
   if (config.quorum === undefined) {
     throw new LabError('BAD_CONFIG', "Missing required configuration 'ha.zookeeper.quorum' for ZooKeeper quorum", {
-      remedy: 'set ha.zookeeper.quorum in core-site.xml, for example m1:2181,m2:2181,m3:2181',
+      remedy: `set ha.zookeeper.quorum in core-site.xml, for example ${example()}`,
     });
   }
   try {
     parseConnectString(config.quorum);
   } catch (error) {
     throw new LabError('BAD_CONFIG', `ha.zookeeper.quorum: ${(error as Error).message}`, {
-      remedy: 'for example m1:2181,m2:2181,m3:2181',
+      remedy: `for example ${example()}`,
       cause: error,
     });
   }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { configurationOf } from '../../src/config/hadoop/load.js';
 import { misspelt } from '../../src/config/hadoop/misspelt.js';
+import { parseHostPort } from '../../src/config/hadoop/nameservice.js';
 import { loadConfiguration } from '../../src/config/hadoop/read.js';
 import { parseJavaProperties } from '../../src/config/properties.js';
 import { invisibleIn } from '../../src/config/zookeeper/invisible.js';
@@ -78,4 +79,23 @@ test('a full-width equals sign in zoo.cfg is named without the value after it', 
 test('the notes of a watched cluster name a stray character in its files', () => {
   const { notes } = targetOf(confWith({ 'dfs.replication\u00a0': '2' }), {});
   expect(notes).toContainEqual(expect.stringContaining('given: a no-break space (U+00A0) in its name hides'));
+});
+
+test.each([
+  ['ash\uff1a8020', 'a full-width ":" (U+FF1A)', 'replace the character U+FF1A with ":"'],
+  ['ash\u3002example:8020', 'an ideographic full stop (U+3002)', 'replace the character U+3002 with "."'],
+  ['node\u20131:8020', 'a typographic dash (U+2013)', 'replace the character U+2013 with "-"'],
+])('the address %j is refused for its character, and not for its host', (address, name, remedy) => {
+  expect(() => parseHostPort(address, 8020, 'key')).toThrow(
+    expect.objectContaining({ message: expect.stringContaining(name), remedy }),
+  );
+});
+
+test.each([
+  ['<?xml version=\u201c1.0\u201d?>\n<configuration/>', 'U+201C'],
+  ['<configuration><!-- \uff0c --><property\uff1e</property></configuration>', 'U+FF1E'],
+  ['<configuration><!-- \uff0c --><property></configuration>', 'Expected closing tag'],
+])('the XML %j is refused with %s', (text, words) => {
+  writeFileSync(join(dir, 'hdfs-site.xml'), text);
+  expect(() => loadConfiguration(dir)).toThrow(words);
 });

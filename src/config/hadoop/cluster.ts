@@ -5,6 +5,7 @@
  */
 import { LabError } from '../../base/errors.js';
 import type { Configuration } from './contract.js';
+import { exampleJournal, hostsNamedIn } from './examples.js';
 import { refuseUnsupported } from './keys-refused.js';
 import type { LoadedConfiguration } from './load.js';
 import {
@@ -169,7 +170,7 @@ export function sharedEdits(conf: Configuration, nameserviceId: string): Nameser
       `${conf.sourceOf('dfs.nameservices')}: dfs.namenode.shared.edits.dir is not set for nameservice ${nameserviceId}`,
       {
         remedy:
-          'set it to qjournal://m1:8485;m2:8485;m3:8485/journal-name' +
+          `set it to ${exampleJournal(hostsNamedIn(conf), nameserviceId)}` +
           (nameserviceIds(conf).length > 1
             ? `, or, if ${nameserviceId} belongs to another cluster, list this cluster's nameservices in ` +
               'dfs.internal.nameservices'

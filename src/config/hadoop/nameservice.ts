@@ -6,8 +6,10 @@ import { LabError } from '../../base/errors.js';
 import { isAddress, isWildcard, parseHostPort as parseAddress } from '../../base/host-port.js';
 import { checkLimit, type LimitName } from '../../base/limits.js';
 import { javaTrim } from '../properties.js';
+import { firstStrayIn, type StrayCharacter } from '../stray-characters.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import type { Configuration } from './contract.js';
+import { exampleJournal, exampleQuorum, hostsNamedIn } from './examples.js';
 import { keysTried, suffixed } from './key-scopes.js';
 
 export { suffixed };
@@ -84,7 +86,7 @@ function parseServer(text: string, defaultPort: number | undefined, where: strin
   const port = found?.port ?? defaultPort;
   if (found !== undefined && port !== undefined && !PLACEHOLDER.test(text) && !SEPARATOR.test(text))
     return { host: found.host, port };
-  throw notHostPort(text, where, 'write a host name or address, a colon and a port, for example m1:9000');
+  throw notHostPort(text, where, 'write a host name or address, a colon and a port');
 }
 
 /** Of a template's: `{{ host }}`, `${HOST}`, `<%= host %>`, `@@HOST@@`. */
@@ -95,8 +97,12 @@ const SEPARATOR = /[,;]/;
 const BLANK = /^(?=.*_)[A-Z\d_]+$/;
 const LEFT_OPEN = 'This is an unrendered template. Replace the placeholder with a host name.';
 
-function notHostPort(text: string, where: string, remedy: string): LabError {
-  return new LabError('BAD_CONFIG', `${where}: "${text}" is not host:port`, {
+const containing = (stray: StrayCharacter | undefined): string => (stray ? `: it contains ${stray.name}` : '');
+
+function notHostPort(text: string, where: string, usual: string): LabError {
+  const stray = firstStrayIn(text);
+  const remedy = stray?.remedy ?? usual;
+  return new LabError('BAD_CONFIG', `${where}: "${text}" is not host:port${containing(stray)}`, {
     remedy: PLACEHOLDER.test(text)
       ? LEFT_OPEN
       : SEPARATOR.test(text)
@@ -341,8 +347,9 @@ export function parseQuorumJournal(
 ): { readonly nodes: readonly HostPort[]; readonly journal: string } {
   const match = /^qjournal:\/\/([^/]+)\/([^/]+)\/?$/.exec(javaTrim(text));
   if (match === null) {
-    throw new LabError('BAD_CONFIG', `${where}: "${text}" is not a quorum journal`, {
-      remedy: 'write qjournal://m1:8485;m2:8485;m3:8485/journal-name',
+    const stray = firstStrayIn(text);
+    throw new LabError('BAD_CONFIG', `${where}: "${text}" is not a quorum journal${containing(stray)}`, {
+      remedy: stray?.remedy ?? `write ${exampleJournal()}`,
     });
   }
   const nodes = match[1]!.split(';').filter((part) => javaTrim(part) !== '');
@@ -361,7 +368,7 @@ export function zooKeeperQuorum(
   const text = conf.get('ha.zookeeper.quorum');
   if (text === undefined || text === '') {
     throw new LabError('BAD_CONFIG', `${conf.sourceOf(wanted)}: ${wanted}: true, but ha.zookeeper.quorum is not set`, {
-      remedy: 'set it in core-site.xml, for example m1:2181,m2:2181,m3:2181',
+      remedy: `set it in core-site.xml, for example ${exampleQuorum(hostsNamedIn(conf))}`,
     });
   }
   const where = `${conf.sourceOf('ha.zookeeper.quorum')}: ha.zookeeper.quorum`;

@@ -9,6 +9,7 @@ import { LabError, messageOf } from '../../base/errors.js';
 import { withJavaException } from '../../base/java-exception.js';
 import { checkLimit, LIMITS } from '../../base/limits.js';
 import { originOf, SAME_LINE, type Files, type LineMap } from '../files.js';
+import { firstStrayIn, strayThatBreaks } from '../stray-characters.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import { textIn } from '../text-file.js';
 import { javaTrim } from '../properties.js';
@@ -121,6 +122,9 @@ export function parseXml(
   }
   const expansion = checkXmlLimits(bare, file, lineMap);
   onExpansion?.(expansion);
+  // The validator does not look inside the declaration, where blogs often have typographic quotation marks.
+  const declared = firstStrayIn(/^<\?xml\s[^>]*>/.exec(bare)?.[0] ?? '');
+  if (declared) throw badXml(file, lineMap(1), `the XML declaration contains ${declared.name}`, '', declared.remedy);
   const verdict = XMLValidator.validate(bare, { allowBooleanAttributes: false });
   if (verdict !== true) {
     const { openComment } = woodstoxError(bare) ?? {};
@@ -132,7 +136,10 @@ export function parseXml(
         bare,
         'End it with -->.',
       );
-    const { problem, mend } = saidOf(verdict.err.msg);
+    const stray = strayThatBreaks(bare, (plain) => XMLValidator.validate(plain) === true);
+    const { problem, mend } = stray
+      ? { problem: `the markup contains ${stray.name}`, mend: stray.remedy }
+      : saidOf(verdict.err.msg);
     throw badXml(file, lineMap(verdict.err.line, verdict.err.col), problem, bare, mend);
   }
   const fault = xmlFault(bare);

@@ -17,12 +17,14 @@ export function placeOf({ file, key, line }: JavaProperty): string {
 
 export function bad(property: JavaProperty, problem: string, remedy: string): LabError {
   const { file, key, line } = property;
-  return new LabError('BAD_CONFIG', `${placeOf(property)}: ${readable(problem)}`, {
+  const invisible = hasComment(property) ? undefined : invisibleIn(property);
+  const cause = invisible === undefined ? '' : `, because ${invisible.problem}`;
+  return new LabError('BAD_CONFIG', `${readable(placeOf(property))}: ${readable(problem)}${cause}`, {
     remedy: TEMPLATE.test(`${key}=${property.raw}`)
       ? FILL_IN
       : hasComment(property)
         ? 'Move the # comment to its own line.'
-        : (invisibleIn(property)?.remedy ?? remedy),
+        : (invisible?.remedy ?? remedy),
     data: { file, key, line, exitCode: INVALID_INVOCATION },
   });
 }
