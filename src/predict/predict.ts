@@ -29,7 +29,7 @@ import { keysInEffect } from './roles.js';
 import { Pool, type Measurer } from './runs.js';
 import { outcomeOf } from './sample.js';
 import { slowActivation } from './rules/health.js';
-import { commandsNotRun } from './rules/fencing.js';
+import { commandsNotRun, runsSshFence } from './rules/fencing.js';
 import { hasOnlyObservers, laterZooKeys } from './rules/later-releases.js';
 import { scaleOf } from './scale.js';
 import { jobsOf, type Simulation } from './simulation.js';
@@ -144,6 +144,9 @@ export async function predict(options: PredictOptions): Promise<Report> {
     ...(runs === 0 ? [] : commandsNotRun(subject)).map(
       (command) => `shell(${command}) is not run: it is assumed to succeed immediately, so add its duration`,
     ),
+    ...(runsSshFence(subject)
+      ? ["sshfence fails without fuser: it is assumed that the NameNodes' hosts have it (package psmisc)"]
+      : []),
     ...(drafted !== undefined && automatic.length < options.failures.length
       ? ['automatic failover is disabled, so failures that need a manual failover are omitted']
       : []),

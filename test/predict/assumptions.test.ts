@@ -19,6 +19,16 @@ const predicted = (change, more = {}, run = fake) =>
   });
 const idsOf = ({ findings }) => findings.map(({ id }) => id);
 
+test.each([
+  ['sshfence', true],
+  ['sshfence\nshell(/bin/true)', true],
+  ['shell(/bin/true)\nsshfence', false],
+  ['shell(timeout 20 /opt/power-off)', false],
+])('with the fencing methods %j, fuser is mentioned: %s', async (methods, isMentioned) => {
+  const report = await predicted({ hadoop: { 'dfs.ha.fencing.methods': methods } }, { runs: 0 });
+  expect(reviewText(report, 120, false).includes('sshfence fails without fuser')).toBe(isMentioned);
+});
+
 describe('the release', () => {
   const noTimeout = { hadoop: { 'ipc.client.rpc-timeout.ms': null, 'dfs.ha.fencing.methods': 'shell(/bin/true)' } };
 

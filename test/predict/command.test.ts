@@ -45,6 +45,7 @@ describe('halab predict', () => {
     expect(JSON.parse(out).notes).toEqual([
       expect.stringContaining('hadoop-env.sh: line 2'),
       expect.stringContaining('java.env: line 1'),
+      expect.stringContaining('fuser'),
     ]);
   });
 

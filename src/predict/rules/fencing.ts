@@ -106,6 +106,10 @@ function effective(fencing: Fencing): readonly FencingMethod[] {
 export const hasFenceAfterSsh = (subject: Subject): boolean =>
   fencings(subject).every((fencing) => effective(fencing).findLast((it) => !doesNothing(it))?.kind !== 'sshfence');
 
+/** Whether a ZKFC would try `sshfence`. */
+export const runsSshFence = (subject: Subject): boolean =>
+  fencings(subject).some((fencing) => fencing.isRun && effective(fencing).some(({ kind }) => kind === 'sshfence'));
+
 /** Looks at the effective methods of each NameNode that has any. */
 function each(look: (methods: readonly FencingMethod[], fencing: Fencing, subject: Subject) => Said | undefined) {
   return (subject: Subject) =>
