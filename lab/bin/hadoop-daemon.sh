@@ -10,11 +10,17 @@ if [ $# = 0 ]; then
   echo "Usage: $name $options (start|stop|status) <hadoop-command> <args...>"
   exit 1
 fi
-# All other words stay in their order: options of hdfs first.
-mode=
+# The mode is the first word after the options of hdfs, even if it is Hadoop 2's --script. The others keep their order.
+mode= takes_value=
 for word; do
   shift
-  case $mode$word in start | stop | status) mode=$word ;; *) set -- "$@" "$word" ;; esac
+  case $mode$takes_value:$word in
+    :--config | :--hostnames | :--hosts | :--loglevel) takes_value=1 ;;
+    :--buildpaths | :--debug | :--help | :-help | :-h) ;;
+    :?*) mode=$word && continue ;;
+    *) takes_value= ;;
+  esac
+  set -- "$@" "$word"
 done
 echo "WARNING: Use of this script to $mode HDFS daemons is deprecated." >&2
 echo "WARNING: Attempting to execute replacement \"hdfs ${workers:+$workers }--daemon $mode\" instead." >&2

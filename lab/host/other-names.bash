@@ -4,6 +4,8 @@
 # A daemon's pid file, wherever a script expects it. On the machine, such a file would name a real daemon.
 function _halab_pid_file {
   local name=${_halab_as##*/} pids=$_halab_home/hadoop/pids
+  # A blank host has them in the HADOOP_PID_DIR of its hadoop-env.sh.
+  [[ -z ${HALAB_BLANK-} ]] || ! _halab_find "$HALAB_ROOT$_halab_as" || return 1
   case $name in
     zookeeper_server.pid) _halab_other=$_halab_home/zookeeper/$name ;;
     hadoop-*-*node.pid | hadoop-*-zkfc.pid)

@@ -28,16 +28,11 @@ function plain(text: string): string {
 }
 
 /** Types a line, and writes down what came of it. `sorted`: what comes in no order of its own. */
-async function type(
-  host: string,
-  line: string,
-  { sorted }: { readonly sorted?: 'lines' | 'errors' } = {},
-): Promise<string> {
+async function type(host: string, line: string, { sorted }: { readonly sorted?: 'lines' } = {}): Promise<string> {
   const { code, out, err } = await lab.on(host, line);
   const lines = plain(out).split('\n').slice(0, -1);
   const errors = plain(err).split('\n').slice(0, -1);
   if (sorted === 'lines') lines.sort();
-  if (sorted === 'errors') errors.sort();
   transcript += [
     `[${host}]$ ${line}`,
     ...lines,
@@ -78,7 +73,7 @@ test('each line is printed as in the book', async () => {
 
   heading('everything else');
   await type('m1', 'hdfs --daemon stop namenode');
-  await type('m1', 'start-dfs.sh', { sorted: 'errors' });
+  await type('m1', 'start-dfs.sh');
   for (const host of hosts) await type(host, 'jps', { sorted: 'lines' });
   await until('m1', 'hdfs haadmin -getAllServiceState', /active[^]*standby|standby[^]*active/);
   // Which of the two it is depends on whose ZKFC was first: the book goes on with nn1.

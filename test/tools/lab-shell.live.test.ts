@@ -57,7 +57,7 @@ test('--config is the one that counts', async () => {
 });
 
 test('--workers: the same on several hosts, by name or from a file', async () => {
-  const none = { code: 3, out: 'm1: namenode is not running.\nm2: namenode is not running.\n', err: '' };
+  const none = { code: 0, out: 'm1: namenode is not running.\nm2: namenode is not running.\n', err: '' };
   expect(await lab.on('m1', 'hdfs --workers --hostnames "m1 m2" --daemon status namenode')).toEqual(none);
   // A check that goes over all daemons of all hosts takes 1 for one that has died.
   const absent = { code: 3, out: 'namenode is not running.\n', err: '' };
@@ -66,17 +66,20 @@ test('--workers: the same on several hosts, by name or from a file', async () =>
   writeFileSync(file, '# those with a NameNode\nm1\n\nm2 # the second\n');
   expect(await lab.on('m3', `hdfs --workers --hosts ${file} --daemon status namenode`)).toEqual(none);
   expect(await lab.on('m1', 'hdfs --workers --hostnames m3 --daemon start namenode')).toEqual({
-    code: 1,
-    out: '',
-    err: 'm3: there is no namenode on m3\n',
+    code: 0,
+    out: 'm3: there is no namenode on m3\n',
+    err: '',
   });
   // Nobody named: the hosts of the DataNodes, as the workers file would.
   expect(await lab.on('m1', 'hadoop-daemons.sh status journalnode 2>&-')).toEqual({
-    code: 3,
+    code: 0,
     out: 'm1: journalnode is not running.\nm2: journalnode is not running.\nm3: journalnode is not running.\n',
     err: '',
   });
-  expect(await lab.on('m1', 'hdfs --workers --hostnames m9 --daemon start namenode')).toMatchObject({ code: 1 });
+  expect(await lab.on('m1', 'hdfs --workers --hostnames m9 --daemon start namenode')).toMatchObject({
+    code: 0,
+    out: 'm9: ssh: Could not resolve hostname m9: Name or service not known\n',
+  });
   expect(await lab.on('m1', `hdfs --workers --hosts ${file} --hostnames m1 --daemon status namenode`)).toMatchObject({
     code: 1,
     err: 'ERROR: Both HADOOP_WORKERS and HADOOP_WORKER_NAMES were defined. Aborting.\n',

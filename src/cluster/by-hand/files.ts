@@ -2,16 +2,15 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
-import { orElse } from '../../base/or-else.js';
 import { forHandBuilt } from '../../config/hadoop/for-lab.js';
 import { configurationIn, type LoadedConfiguration } from '../../config/hadoop/load.js';
-import { readWorkers } from '../../config/hadoop/workers.js';
 import { DISK } from '../../config/input-file.js';
 import { OVERLAYS } from '../../config/profile.js';
 import { readZooFile, type ZooFile } from '../../config/zoo.js';
 import { envOf, type Lab } from '../plan/plan.js';
 import { surroundingsIn } from '../plan/surroundings.js';
 import { confCopyDir, hostHome } from '../state/state-dir.js';
+import { workersOn } from './workers.js';
 
 export interface HostFiles {
   readonly host: string;
@@ -44,7 +43,7 @@ export function readHostFiles(lab: Lab, host: string): HostFiles {
   const options = { around, overlay: overlays.hadoop, overlaySource: `profile ${plan.profile}` };
   const [conf, confError] = attempt(() => forHandBuilt(configurationIn(hadoopDir, DISK, options)));
   const [zoo, zooError] = existsSync(zooFile) ? attempt(() => readZooFile(zooFile, overlays.zoo)) : [];
-  return { host, conf, confError, zoo, zooError, workers: orElse(() => readWorkers(hadoopDir)?.hosts, []) ?? [] };
+  return { host, conf, confError, zoo, zooError, workers: workersOn(lab, host).names ?? [] };
 }
 
 export const readAllFiles = (lab: Lab): readonly HostFiles[] =>

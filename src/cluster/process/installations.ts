@@ -7,10 +7,12 @@ import { existsSync, mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync,
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { orElse } from '../../base/or-else.js';
+import { staysInside } from '../directory/ownership.js';
+import { blankPath, type BlankVariables, blankVariables } from '../plan/blank-variables.js';
 import { containersOf } from '../plan/containers.js';
 import { envOf, hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../plan/plan.js';
 import { namesOf, portsByName, SHARED_ADDRESS, sharesAddress } from '../plan/shared-address.js';
-import { hostHome, logFile } from '../state/state-dir.js';
+import { hostHome, isPathComponent, logFile } from '../state/state-dir.js';
 import { userName } from '../plan/surroundings.js';
 import { writeLaunchers } from './launchers.js';
 
@@ -47,13 +49,26 @@ const hasSeveral = (lab: Lab, { kind, host }: PlannedRole): boolean =>
   hostOf(lab.plan, host).roles.filter((role) => role.kind === kind).length > 1;
 
 /** HADOOP_IDENT_STRING, which is part of the names of a daemon's files. */
-const identOf = (lab: Lab, role: PlannedRole): string =>
-  hasSeveral(lab, role) ? `${userName(envOf(lab))}-${role.id}` : userName(envOf(lab));
+function identOf(lab: Lab, role: PlannedRole): string {
+  const given = role.kind === 'zookeeper' ? undefined : blankVariables(lab, role.host).HADOOP_IDENT_STRING;
+  const ident = given !== undefined && isPathComponent(given) ? given : userName(envOf(lab));
+  return hasSeveral(lab, role) ? `${ident}-${role.id}` : ident;
+}
+
+/** The directory that a blank host's env file names. Undefined if a link leads from there out of the lab. */
+function configuredDir(lab: Lab, { kind, host }: PlannedRole, name: keyof BlankVariables): string | undefined {
+  const given = blankVariables(lab, host, kind === 'zookeeper' ? kind : 'hadoop')[name];
+  const path = given === undefined ? undefined : blankPath(lab, host, given);
+  return path !== undefined && orElse(() => staysInside(lab.dir, path), false) ? path : undefined;
+}
 
 /** The pid file that `hdfs --daemon` or zkServer.sh reads on the role's host. */
 export function scriptPidFile(lab: Lab, role: PlannedRole): string {
   const home = hostHome(lab.dir, role.host);
-  if (role.kind !== 'zookeeper') return join(home, 'hadoop', 'pids', `hadoop-${identOf(lab, role)}-${role.kind}.pid`);
+  if (role.kind !== 'zookeeper') {
+    const pids = configuredDir(lab, role, 'HADOOP_PID_DIR') ?? join(home, 'hadoop', 'pids');
+    return join(pids, `hadoop-${identOf(lab, role)}-${role.kind}.pid`);
+  }
   return join(home, 'zookeeper', hasSeveral(lab, role) ? `${role.id}-${ZOOKEEPER_PID_FILE}` : ZOOKEEPER_PID_FILE);
 }
 
@@ -62,9 +77,10 @@ export function hostLogFile(lab: Lab, role: PlannedRole): string {
   const { kind, host } = role;
   const who = identOf(lab, role);
   const home = hostHome(lab.dir, host);
+  const logs = configuredDir(lab, role, kind === 'zookeeper' ? 'ZOO_LOG_DIR' : 'HADOOP_LOG_DIR');
   return kind === 'zookeeper'
-    ? join(home, 'zookeeper', 'logs', `zookeeper-${who}-server-${host}.out`)
-    : join(home, 'hadoop', 'logs', `hadoop-${who}-${kind}-${host}.log`);
+    ? join(logs ?? join(home, 'zookeeper', 'logs'), `zookeeper-${who}-server-${host}.out`)
+    : join(logs ?? join(home, 'hadoop', 'logs'), `hadoop-${who}-${kind}-${host}.log`);
 }
 
 /** The log may not exist yet. Once it does, lab/host/logs.bash makes this a hard link. */

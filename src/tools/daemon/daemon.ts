@@ -8,6 +8,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { releasePorts } from '../../cluster/faults/kept-ports.js';
 import { accepts, checkPortsOf } from '../../cluster/plan/addresses.js';
+import { blankVariables } from '../../cluster/plan/blank-variables.js';
 import { stopProcess } from '../../cluster/process/control.js';
 import { withHadoopEnv } from '../../cluster/plan/hadoop-env.js';
 import { whereAmI, roleHere, type Here } from '../../cluster/here.js';
@@ -50,13 +51,13 @@ export interface Daemon {
   readonly stopSeconds?: number;
 }
 
-/** Outside a lab, hadoop-env.sh may say where the files of a daemon are, too. */
+/** Outside a lab and on a blank host, hadoop-env.sh also counts. */
 export function daemonEnvironment(
   here: Here | undefined,
   env: NodeJS.ProcessEnv,
   told: Readonly<Record<string, string>>,
 ): Promise<NodeJS.ProcessEnv> {
-  if (here !== undefined) return Promise.resolve(env);
+  if (here !== undefined) return Promise.resolve({ ...env, ...blankVariables(here.lab, here.host.name) });
   const { confDir, scripts } = roleContext({ env: { ...env, ...told } });
   return withHadoopEnv(confDir, env, scripts);
 }

@@ -4,7 +4,8 @@
  */
 import { hostname } from 'node:os';
 import { LabError } from '../../base/errors.js';
-import { hostReached } from '../../cluster/by-hand/follow.js';
+import { printableLine } from '../../base/printable.js';
+import { workersOn } from '../../cluster/by-hand/workers.js';
 import { hdfsLayoutOf } from '../../cluster/plan/layout.js';
 import { followHostEdits, whereAmI, withRole, type Here } from '../../cluster/here.js';
 import { reread, reviewScripts } from '../../cluster/lab.js';
@@ -16,19 +17,22 @@ import { scriptsStartZkfcs } from '../../config/hadoop/start-scripts.js';
 import { readWorkers } from '../../config/hadoop/workers.js';
 import { daemonEnvironment, daemonOf, start, stop, type Daemon, type DaemonKind } from '../daemon/daemon.js';
 import { asScript } from './hdfs.js';
-import { ScriptFault, scriptOptions, toldBy } from './hdfs-script.js';
+import { BOTH_WORKER_LISTS, ScriptFault, scriptOptions, toldBy } from './hdfs-script.js';
 import { enterDefaultLab } from '../shared/default-lab.js';
 import { hadoopConfiguration, localNames, roleContext } from '../shared/role-context.js';
 import { consentOf } from '../shared/script-consent.js';
 import { notice, print } from '../shared/terminal.js';
 import { OUTSIDE_MARK } from '../../cluster/process/environment.js';
+import { hostsReached, printFrom, unresolved, warningsOf } from './worker-mode.js';
 
 /** Daemons of one kind, with their hosts. */
 interface Step {
   readonly kind: DaemonKind;
-  readonly daemons: readonly { readonly host: string; readonly daemon: Daemon }[];
-  /** Names in the files that are not hosts of the lab. */
-  readonly unknown?: readonly string[];
+  /** A name that is not a host of the lab has no daemon. */
+  readonly daemons: readonly { readonly host: string; readonly daemon: Daemon | undefined }[];
+  readonly warnings?: readonly string[];
+  /** hadoop-env.sh names a workers file, so the script refuses the step's own host names. */
+  readonly isRefused?: boolean;
 }
 
 const LINES: Readonly<Record<DaemonKind, (hosts: string) => string>> = {
@@ -49,11 +53,11 @@ const USAGE = {
 /** The daemon of a kind, in a lab on this host of it. */
 type DaemonHere = (kind: DaemonKind, here?: Here) => Daemon;
 
-/** With the options of all Hadoop's scripts in front. The exit code is 0, or the number of steps that failed. */
+/** With the options of all Hadoop's scripts in front. What happens on the hosts does not change the exit code. */
 export async function dfsScript(what: 'start' | 'stop', argv: readonly string[]): Promise<void> {
   const env = { ...process.env };
   process.exitCode = await asScript(`${what}-dfs.sh`, USAGE[what], env, async () => {
-    const options = scriptOptions(argv, roleContext({ env }).confDir);
+    const options = scriptOptions(argv, roleContext({ env }).confDir, env);
     const [option = '', ...more] = what === 'start' ? options.argv : [];
     if (!['', '-upgrade', '-rollback'].includes(option)) throw new ScriptFault('');
     const words: Partial<Record<DaemonKind, readonly string[]>> = {
@@ -81,30 +85,25 @@ export async function dfsScript(what: 'start' | 'stop', argv: readonly string[])
 async function forAllHosts(what: 'start' | 'stop', here: Here | undefined, steps: readonly Step[]): Promise<number> {
   const locked = <T>(work: () => Promise<T>): Promise<T> =>
     here === undefined ? work() : underLabLock(here.lab, { notice }, work);
-  let failed = 0;
   const running: Promise<void>[] = [];
-  for (const { kind, daemons, unknown = [] } of steps) {
-    const hosts = [...new Set(daemons.map(({ host }) => host))].join(' ');
+  for (const { kind, daemons, warnings = [], isRefused } of steps) {
+    const hosts = [...new Set(daemons.map(({ host }) => printableLine(host)))].join(' ');
     print(`${what === 'start' ? 'Starting' : 'Stopping'} ${LINES[kind](hosts)}`);
-    for (const name of unknown) notice(`${name}: ssh: Could not resolve hostname ${name}: Name or service not known`);
-    const onAll = (): Promise<number[]> =>
-      Promise.all(
-        daemons.map(async ({ host, daemon }) => {
-          const spoken = what === 'start' ? await start(daemon) : await stop(daemon);
-          for (const text of spoken.out) print(`${host}: ${text}`);
-          for (const text of spoken.error) notice(`${host}: ${text}`);
-          return spoken.code;
-        }),
+    for (const line of isRefused ? [BOTH_WORKER_LISTS] : warnings) notice(line);
+    if (isRefused) continue;
+    const onAll = async (): Promise<void> => {
+      const results = await Promise.all(
+        daemons.map(({ daemon }) => daemon && (what === 'start' ? start : stop)(daemon)),
       );
-    const step = (what === 'start' ? onAll() : locked(onAll)).then((codes) => {
-      if (unknown.length > 0 || codes.some((code) => code !== 0)) failed++;
-    });
+      for (const [index, { host }] of daemons.entries()) printFrom(host, results[index] ?? unresolved(host));
+    };
     // A NameNode looks for its JournalNodes at once: those may not wait until it is seen to live.
-    if (what === 'start') running.push(step);
-    else await step;
+    if (what === 'start') running.push(onAll());
+    else await locked(onAll);
   }
   await Promise.all(running);
-  return failed;
+  // start-dfs.sh adds up the exit codes of its steps. stop-dfs.sh has that of its last one, for the ZKFCs.
+  return steps.filter(({ kind, isRefused }) => isRefused && (what === 'start' || kind === 'zkfc')).length;
 }
 
 function stepsInLab(daemonHere: DaemonHere, { lab }: Here, conf: LoadedConfiguration): readonly Step[] {
@@ -125,21 +124,21 @@ function stepsInLab(daemonHere: DaemonHere, { lab }: Here, conf: LoadedConfigura
 }
 
 /** As with Apache's script, the files of the host on which it runs say where to go. */
-function stepsByHand(daemonHere: DaemonHere, { lab, host: own }: Here, conf: LoadedConfiguration): readonly Step[] {
+function stepsByHand(daemonHere: DaemonHere, here: Here, conf: LoadedConfiguration): readonly Step[] {
+  const { lab, host: own } = here;
   const { nameNodes, journalNodes } = hdfsLayoutOf(conf);
   const nameNodeHosts = nameNodes.length === 0 ? [own.name] : nameNodes.map(({ rpc }) => rpc.host);
-  const step = (kind: DaemonKind, names: readonly string[]): Step | [] => {
-    const hosts = new Set(names.flatMap((name) => hostReached(lab.plan, own, name) ?? []));
-    const daemons = [...hosts].map((host) => ({
-      host: host.name,
-      daemon: daemonHere(kind, withRole({ lab, host }, kind)),
+  const workers = workersOn(lab, own.name, conf.dir);
+  const daemonsOn = (kind: DaemonKind, names: readonly string[]): Step['daemons'] =>
+    hostsReached(here, names).map(({ name, host }) => ({
+      host: name,
+      daemon: host && daemonHere(kind, withRole({ lab, host }, kind)),
     }));
-    const unknown = names.filter((name) => hostReached(lab.plan, own, name) === undefined);
-    return names.length === 0 ? [] : { kind, daemons, unknown };
-  };
+  const step = (kind: DaemonKind, names: readonly string[]): Step | [] =>
+    names.length === 0 ? [] : { kind, daemons: daemonsOn(kind, names), isRefused: workers.variable !== undefined };
   return [
     step('namenode', nameNodeHosts),
-    step('datanode', readWorkers(conf.dir)?.hosts ?? ['localhost']),
+    { kind: 'datanode', daemons: daemonsOn('datanode', workers.names ?? []), warnings: warningsOf(workers) } as const,
     step(
       'journalnode',
       journalNodes.map(({ host }) => host),

@@ -82,7 +82,7 @@ export function hadoop(argv: readonly string[], env: NodeJS.ProcessEnv): Promise
 }
 
 async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {
-  const { argv: typed, confDir } = scriptOptions(argv, roleContext({ env }).confDir);
+  const { argv: typed, confDir } = scriptOptions(argv, roleContext({ env }).confDir, env);
   const [command, ...words] = typed;
   if (command === undefined) throw new ScriptFault('');
   const absent = ABSENT.get(command);

@@ -4,18 +4,30 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { hostList, hostsIn } from '../../config/hadoop/host-list.js';
+import { hostList } from '../../config/hadoop/host-list.js';
 import { LOG_LEVELS } from '../../host/live/index.js';
+import { onHost } from '../shared/on-host.js';
 
 export type DaemonMode = 'start' | 'stop' | 'status';
+
+export interface WorkerOptions {
+  /** `--hostnames` */
+  readonly names: readonly string[] | undefined;
+  /** `--hosts` */
+  readonly file: string | undefined;
+  /** The directory of the default file, `workers`. */
+  readonly confDir: string;
+}
+
+export const BOTH_WORKER_LISTS = 'ERROR: Both HADOOP_WORKERS and HADOOP_WORKER_NAMES were defined. Aborting.';
 
 export interface ScriptOptions {
   readonly confDir?: string;
   readonly daemonMode?: DaemonMode;
   /** One of the lab's own levels. */
   readonly logLevel?: string;
-  /** `--workers`: do it on these hosts instead of this one. Empty: on those that run DataNodes. */
-  readonly hosts?: readonly string[];
+  /** `--workers`: do it on other hosts instead of this one. */
+  readonly workers?: WorkerOptions;
   /** The subcommand and its words. */
   readonly argv: readonly string[];
 }
@@ -33,7 +45,8 @@ export class ScriptFault extends Error {
 const HELP = ['--help', '-help', '-h', 'help', '--h', '--?', '-?', '?'];
 
 /** `defaultConfDir`: where `workers` lies unless `--config` says otherwise. Throws ScriptFault; empty for help. */
-export function scriptOptions(argv: readonly string[], defaultConfDir: string): ScriptOptions {
+export function scriptOptions(argv: readonly string[], defaultConfDir: string, env: NodeJS.ProcessEnv): ScriptOptions {
+  const stored = (path: string): string => (env.HALAB_BLANK ? onHost(path, 'read', env) : path);
   let confDir: string | undefined;
   let daemonMode: DaemonMode | undefined;
   let logLevel: string | undefined;
@@ -47,7 +60,7 @@ export function scriptOptions(argv: readonly string[], defaultConfDir: string): 
     switch (option) {
       case '--config':
         if (value === '') throw new ScriptFault('ERROR: No parameter provided for --config ');
-        if (!isDirectory(value)) throw new ScriptFault(`ERROR: Cannot find configuration directory "${value}"`);
+        if (!isDirectory(stored(value))) throw new ScriptFault(`ERROR: Cannot find configuration directory "${value}"`);
         confDir = resolve(value);
         at += 2;
         break;
@@ -66,7 +79,7 @@ export function scriptOptions(argv: readonly string[], defaultConfDir: string): 
         at += 2;
         break;
       case '--hosts':
-        file = [value, join(confDir ?? defaultConfDir, value)].find((path) => value !== '' && isFile(path));
+        file = [value, join(confDir ?? defaultConfDir, value)].map(stored).find((path) => value !== '' && isFile(path));
         if (file === undefined) throw new ScriptFault(`ERROR: Cannot find hosts file "${value}"`);
         at += 2;
         break;
@@ -84,14 +97,19 @@ export function scriptOptions(argv: readonly string[], defaultConfDir: string): 
         more = false;
     }
   }
-  if (names !== undefined && file !== undefined)
-    throw new ScriptFault('ERROR: Both HADOOP_WORKERS and HADOOP_WORKER_NAMES were defined. Aborting.');
+  if (names !== undefined && file !== undefined) throw new ScriptFault(BOTH_WORKER_LISTS);
   return {
     ...(confDir === undefined ? {} : { confDir }),
     ...(daemonMode === undefined ? {} : { daemonMode }),
     ...(logLevel === undefined ? {} : { logLevel }),
     ...(workers
-      ? { hosts: names === undefined ? named(file ?? join(confDir ?? defaultConfDir, 'workers')) : hostList(names) }
+      ? {
+          workers: {
+            names: names ? hostList(names) : undefined,
+            file,
+            confDir: confDir ? stored(confDir) : defaultConfDir,
+          },
+        }
       : {}),
     argv: argv.slice(at),
   };
@@ -117,11 +135,6 @@ function levelOf(text: string): string {
   const level = text.toLowerCase();
   if (level === 'fatal' || level === 'off') return 'error';
   return (LOG_LEVELS as readonly string[]).includes(level) ? level : 'debug';
-}
-
-/** The file that comes with Hadoop says `localhost`, which names no host of a lab. */
-function named(file: string): readonly string[] {
-  return isFile(file) ? hostsIn(file).filter((host) => host !== 'localhost') : [];
 }
 
 const isDirectory = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();

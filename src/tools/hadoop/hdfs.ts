@@ -155,7 +155,7 @@ export async function asScript(
 }
 
 async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {
-  const options = scriptOptions(argv, roleContext({ env }).confDir);
+  const options = scriptOptions(argv, roleContext({ env }).confDir, env);
   const [command, ...words] = options.argv;
   if (command === undefined) throw new ScriptFault('');
   if (Object.hasOwn(ABSENT, command)) {
@@ -174,13 +174,13 @@ async function script(argv: readonly string[], env: NodeJS.ProcessEnv): Promise<
   if (DAEMONS.includes(command) && options.daemonMode !== undefined && confDir === undefined)
     await enterDefaultLab(env, { product: 'hadoop', scope: 'host' });
 
-  if (options.hosts !== undefined) {
+  if (options.workers !== undefined) {
     if (!DAEMONS.includes(command) || options.daemonMode === undefined)
       throw new LabError('UNSUPPORTED', `--workers cannot be used with ${command}`, {
         remedy: 'Use it with --daemon start, stop or status.',
       });
     const { onHosts } = await import('./on-hosts.js');
-    return onHosts(options.hosts, command as DaemonKind, options.daemonMode, words, env, told);
+    return onHosts(options.workers, command as DaemonKind, options.daemonMode, words, env, told);
   }
   // A daemon reads its words itself; to another command --daemon means nothing, as with Hadoop's script.
   if (DAEMONS.includes(command) && options.daemonMode !== undefined)

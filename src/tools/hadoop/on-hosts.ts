@@ -2,13 +2,16 @@
  * `hdfs --workers ... --daemon start|stop|status NAME`: the same on several hosts, each line behind the host's name.
  * Hadoop's script goes there by ssh; the hosts of a lab are all here.
  */
+import { join } from 'node:path';
 import { LabError } from '../../base/errors.js';
-import { whereAmI, withRole } from '../../cluster/here.js';
+import { orElse } from '../../base/or-else.js';
+import { namesIn, workersOn } from '../../cluster/by-hand/workers.js';
+import { type Here, whereAmI, withRole } from '../../cluster/here.js';
 import { reviewScripts } from '../../cluster/lab.js';
-import { readHostFiles } from '../../cluster/by-hand/files.js';
-import { hostReached } from '../../cluster/by-hand/follow.js';
-import { hostOf } from '../../cluster/plan/plan.js';
+import type { Lab } from '../../cluster/plan/plan.js';
+import { hostsIn } from '../../config/hadoop/host-list.js';
 import {
+  daemonEnvironment,
   daemonOf,
   locked,
   notRunning,
@@ -19,9 +22,10 @@ import {
   type DaemonKind,
   type Spoken,
 } from '../daemon/daemon.js';
-import type { DaemonMode } from './hdfs-script.js';
+import { BOTH_WORKER_LISTS, type DaemonMode, ScriptFault, type WorkerOptions } from './hdfs-script.js';
 import { consentOf } from '../shared/script-consent.js';
-import { notice, print } from '../shared/terminal.js';
+import { notice } from '../shared/terminal.js';
+import { hostsReached, printFrom, unresolved, warningsOf } from './worker-mode.js';
 
 export async function doDaemon(daemon: Daemon, mode: DaemonMode): Promise<Spoken> {
   switch (mode) {
@@ -35,9 +39,28 @@ export async function doDaemon(daemon: Daemon, mode: DaemonMode): Promise<Spoken
   }
 }
 
-/** `names`: without any, the hosts that run DataNodes. Resolves with the highest exit code of the hosts. */
+/** In a lab that is not built by hand, the default is the hosts that run DataNodes. */
+function plannedWorkers({ plan }: Lab, { file, confDir }: WorkerOptions): readonly string[] {
+  // The file that comes with Hadoop says `localhost`, which names no host of a lab.
+  const listed = orElse(() => hostsIn(file ?? join(confDir, 'workers')), []).filter((name) => name !== 'localhost');
+  if (listed.length > 0) return listed;
+  return plan.hosts.flatMap(({ name, roles }) => (roles.some(({ kind }) => kind === 'datanode') ? name : []));
+}
+
+/** Throws ScriptFault. */
+function workerNames({ lab, host }: Here, options: WorkerOptions): readonly string[] {
+  const { names, file, confDir } = options;
+  if (!lab.plan.byHand) return names ?? plannedWorkers(lab, options);
+  const list = workersOn(lab, host.name, confDir);
+  if (names !== undefined && list.variable !== undefined) throw new ScriptFault(BOTH_WORKER_LISTS);
+  if (names !== undefined || file !== undefined) return names ?? namesIn(file ?? '') ?? [];
+  for (const line of warningsOf(list)) notice(line);
+  return list.names ?? [];
+}
+
+/** Resolves with 0 whatever happens on the hosts, as Hadoop's script does. */
 export async function onHosts(
-  names: readonly string[],
+  options: WorkerOptions,
   kind: DaemonKind,
   mode: DaemonMode,
   args: readonly string[],
@@ -49,25 +72,15 @@ export async function onHosts(
     throw new LabError('NO_LAB', '--workers requires a shell on a lab host', {
       remedy: 'run it in `halab shell`, or run it without --workers on each host',
     });
-  const { plan } = here.lab;
-  const workers = plan.byHand
-    ? readHostFiles(here.lab, here.host.name).workers
-    : plan.hosts.flatMap(({ name, roles }) => (roles.some(({ kind: other }) => other === 'datanode') ? name : []));
-  const hosts = (names.length === 0 ? workers : names).map(
-    (name) => (plan.byHand && hostReached(plan, here.host, name)) ?? hostOf(plan, name),
-  );
-  let highest = 0;
-  for (const host of new Set(hosts)) {
-    const daemon = daemonOf(kind, args, withRole({ lab: here.lab, host }, kind), env, told);
-    const spoken =
-      daemon !== undefined
-        ? await doDaemon(daemon, mode)
-        : mode === 'status'
-          ? notRunning(kind)
-          : { code: 1, out: [], error: [`there is no ${kind} on ${host.name}`] };
-    for (const line of spoken.out) print(`${host.name}: ${line}`);
-    for (const line of spoken.error) notice(`${host.name}: ${line}`);
-    highest = Math.max(highest, spoken.code);
+  const known = await daemonEnvironment(here, env, told);
+  for (const { name, host } of hostsReached(here, workerNames(here, options))) {
+    if (host === undefined) {
+      printFrom(name, unresolved(name));
+      continue;
+    }
+    const daemon = daemonOf(kind, args, withRole({ lab: here.lab, host }, kind), known, told);
+    const absent = mode === 'status' ? notRunning(kind) : { out: [], error: [`there is no ${kind} on ${host.name}`] };
+    printFrom(name, daemon === undefined ? absent : await doDaemon(daemon, mode));
   }
-  return highest;
+  return 0;
 }

@@ -261,7 +261,9 @@ async function findOwnNameNode(context: RoleContext, conf: LoadedConfiguration):
   const isHere = await whatIsHere(context, conf);
   const id = context.nameservice ?? names.localNameservice(conf, isHere);
   // The hosts of a lab share one directory: dfs.ha.namenode.id in it is that of the host it was copied from.
-  const here = context.hostName === undefined ? [] : names.nameNodesOf(conf, id).filter(({ rpc }) => isHere(rpc.host));
+  // A host that is built by hand has its own files, so there the key wins over the address, as in Hadoop.
+  const isShared = context.hostName !== undefined && !isByHand(context.env.HALAB_DIR);
+  const here = isShared ? names.nameNodesOf(conf, id).filter(({ rpc }) => isHere(rpc.host)) : [];
   return here.length === 1 ? here[0]! : names.localNameNode(conf, id, isHere);
 }
 

@@ -39,7 +39,7 @@ describe.each(isExtended ? [[[]], [['--one-address']]] : [[[]]])('halab up %j', 
     await push(lab, 'm3', 'zoo.cfg', `${bookFile('zoo.cfg')}clientPort=2182\n`);
     const stop = 'ssh m3 zkServer.sh stop && hdfs --workers --daemon stop datanode';
     expect(await lab.halab('shell', 'm3', '-c', stop)).toMatchObject({ code: 0 });
-    expect((await lab.on('m3', 'start-dfs.sh')).err).toMatch(/^m3: ERROR: .*m3.hadoop.etc.hadoop.hdfs-site.xml: line/m);
+    expect((await lab.on('m3', 'start-dfs.sh')).out).toMatch(/^m3: ERROR: .*m3.hadoop.etc.hadoop.hdfs-site.xml: line/m);
     expect(await lab.halab('start', 'zk3')).toMatchObject({
       code: 1,
       err: expect.stringContaining('zoo.cfg: line 15: clientPort: '),
