@@ -38,7 +38,13 @@ export function flawOfError(
   const usual = rest.readers?.includes('zookeeper') ? 'zoo.cfg' : 'hdfs-site.xml';
   const [, file = usual, text = ''] = /^(?:(\S+\.(?:xml|cfg)): )?(.*?)\.?$/s.exec(shorten(error.message)) ?? [];
   const fix = error.remedy?.split('\n')[0]?.replace(/\.$/, '');
-  return { host, file, text, fix: fix && shorten(fix).replace(/^[A-Z](?=[a-z])/, (it) => it.toLowerCase()), ...rest };
+  return {
+    host,
+    file,
+    text,
+    fix: fix && shorten(fix).replace(/^(?!Hadoop|ZooKeeper)[A-Z](?=[a-z])/, (it) => it.toLowerCase()),
+    ...rest,
+  };
 }
 
 /** Why these addresses cannot be those of different hosts of the lab. Undefined if they can. */

@@ -1,5 +1,7 @@
 /** Whether the addresses in a host's site files lead to the daemons that they are meant for. */
 import { isWildcard } from '../../../base/host-port.js';
+import { exampleJournal } from '../../../config/hadoop/examples.js';
+import { SHARED_DIRECTORY } from '../../../config/hadoop/for-lab.js';
 import type { LoadedConfiguration } from '../../../config/hadoop/load.js';
 import {
   type HostPort,
@@ -20,6 +22,7 @@ import { addressProblem, type Flaw, fileOfKey, flawOfError } from './flaw.js';
 import { QUORUM } from './hdfs-names.js';
 
 const JOURNAL_ADDRESS = 'dfs.journalnode.rpc-address';
+const NAMENODE_ID = 'dfs.ha.namenode.id';
 const condition = 'invalid-configuration/address';
 
 /** The keys that name other hosts, with the functions that parse them. */
@@ -38,11 +41,24 @@ function addressKeys(conf: LoadedConfiguration): ReadonlyMap<string, () => reado
   return new Map(all.filter(([key]) => conf.settings().has(key)));
 }
 
+/** Shared edits that are no quorum journal, such as a directory on NFS or Hadoop 2's BookKeeper. */
+function journalFlaw(plan: Plan, conf: LoadedConfiguration, key: string): Omit<Flaw, 'host' | 'file'> {
+  const written = conf.get(key) ?? '';
+  const named = written.split(/[^\w.-]+/).flatMap((word) => hostNamed(plan, word)?.name ?? []);
+  const hosts = [...new Set([...named, ...plan.hosts.map(({ name }) => name)])];
+  const example = exampleJournal(hosts, hdfsLayoutOf(conf).nameservice);
+  const problem = SHARED_DIRECTORY.test(written)
+    ? 'is a directory, but the hosts of a lab share edits only through JournalNodes'
+    : 'does not have the form qjournal://HOST:PORT;HOST:PORT;HOST:PORT/JOURNAL';
+  return { text: `${key} ${problem}`, example, condition: 'ha-misconfigured/shared-edits' };
+}
+
 /** Values that do not parse, or name no host of the lab. */
 export function addressFlaws(lab: Lab, host: string, conf: LoadedConfiguration): readonly Flaw[] {
   return [...addressKeys(conf)].flatMap(([key, parse]): Flaw | [] => {
     const [addresses = [], error] = attempt(parse);
     const place = { host, key, file: fileOfKey(key) };
+    if (error !== undefined && key.startsWith(SHARED_EDITS)) return { ...place, ...journalFlaw(lab.plan, conf, key) };
     if (error !== undefined) return { ...flawOfError(lab, host, error, { condition }), ...place };
     if (key !== QUORUM && /\s/.test(conf.get(key) ?? ''))
       return { ...place, text: `${key} has white space or a line break in its value`, condition: 'setting-misread' };
@@ -76,6 +92,17 @@ export function nameNodeFlaws(plan: Plan, host: string, conf: LoadedConfiguratio
     const text = `${keyOf('rpc')} names ${rpc.host}, but ${keyOf('http')} names ${http.host}`;
     return { ...rest, key, value, text, condition: twin ? rest.condition : 'address-not-local' };
   });
+}
+
+/** dfs.ha.namenode.id wins over the addresses, so a copy of it makes a NameNode take itself for another. */
+export function identityFlaws(plan: Plan, host: string, conf: LoadedConfiguration): readonly Flaw[] {
+  const { nameservice, nameNodes } = hdfsLayoutOf(conf);
+  const key = [`${NAMENODE_ID}.${nameservice}`, NAMENODE_ID].find((each) => conf.get(each));
+  const value = nameNodes.find(({ rpc }) => hostNamed(plan, rpc.host)?.name === host)?.nameNodeId;
+  if (key === undefined || !value || conf.get(key) === value) return [];
+  const text = `${key} is ${conf.get(key)}, but ${host} has the address of ${value}`;
+  const fix = `set ${key} to ${value}, or remove it`;
+  return [{ host, file: 'hdfs-site.xml', key, value, text, fix, condition: 'host-specific-files' }];
 }
 
 /** A JournalNode or DataNode cannot listen on another host's address. */

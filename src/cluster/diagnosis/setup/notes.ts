@@ -2,12 +2,11 @@
 import { changedBy, judgeKeys } from '../../../config/hadoop/misspelt.js';
 import { STORAGE_KEYS } from '../../by-hand/cluster-keys.js';
 import type { HostFiles } from '../../by-hand/files.js';
-import { hostNamed, hostReached } from '../../by-hand/follow.js';
-import { hostOf, type Lab, rolesOfPlan } from '../../plan/plan.js';
+import { hostOf, type Lab } from '../../plan/plan.js';
 import { disagreements } from './between-hosts.js';
-import { type Flaw, fileOfKey, listOf } from './flaw.js';
+import { type Flaw, fileOfKey } from './flaw.js';
 
-export function harmlessFlaws({ plan }: Lab, { host, conf, workers }: HostFiles): readonly Flaw[] {
+export function harmlessFlaws({ plan }: Lab, { host, conf }: HostFiles): readonly Flaw[] {
   const own = hostOf(plan, host);
   const rest = { host, effect: 'harmless' } as const;
   const typos = (conf ? judgeKeys(conf) : []).flatMap(({ key, meant }) =>
@@ -33,22 +32,7 @@ export function harmlessFlaws({ plan }: Lab, { host, conf, workers }: HostFiles)
       text: `${key} is not set, so the data is in /tmp`,
       condition: 'data-in-tmp',
     }));
-  const unknown = workers
-    .filter((name) => hostReached(plan, own, name) === undefined)
-    .map((name) => ({ ...rest, file: 'workers', text: `${name} is not a host`, condition: 'name-resolution' }));
-  return [...typos, ...inTmp, ...unknown];
-}
-
-/** DataNodes that were started by hand, and that start-dfs.sh and stop-dfs.sh would miss. */
-export function unlistedWorkers({ plan }: Lab, all: readonly HostFiles[]): readonly Flaw[] {
-  const listed = all.flatMap(({ workers }) => workers.map((name) => hostNamed(plan, name)?.name));
-  const hosts = rolesOfPlan(plan).flatMap(({ kind, host }) =>
-    kind === 'datanode' && !listed.includes(host) ? host : [],
-  );
-  if (hosts.length === 0 || plan.hosts.length === 1) return [];
-  const text = `it does not list ${listOf(hosts)}, which start-dfs.sh needs`;
-  const rest = { file: 'workers', text, fix: `add ${listOf(hosts)}`, condition: 'config-drift' };
-  return all.map(({ host }) => ({ ...rest, host, effect: 'harmless' }));
+  return [...typos, ...inTmp];
 }
 
 /** ZooKeeper measures its timeouts in ticks, including the shortest and longest session. */

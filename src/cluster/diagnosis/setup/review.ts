@@ -15,11 +15,20 @@ import { isObservedByLog } from '../../plan/runtime-traits.js';
 import type { LabStatus } from '../../status.js';
 import { disagreements, notCopied, withValuesOfOthers } from './between-hosts.js';
 import { collisionFlaws, providerFlaws, startFlaw, uriFlaws } from './daemons.js';
-import { type Flaw, fileOfKey, flawOfError, problemsOf } from './flaw.js';
-import { addressFlaws, listedPortFlaws, listenerFlaws, nameNodeFlaws, quorumFlaws } from './hdfs-addresses.js';
+import { addressProblem, type Flaw, fileOfKey, flawOfError, problemsOf } from './flaw.js';
+import {
+  addressFlaws,
+  identityFlaws,
+  listedPortFlaws,
+  listenerFlaws,
+  nameNodeFlaws,
+  quorumFlaws,
+} from './hdfs-addresses.js';
 import { nameFlaws } from './hdfs-names.js';
-import { harmlessFlaws, tickFlaws, unlistedWorkers } from './notes.js';
+import { harmlessFlaws, tickFlaws } from './notes.js';
 import { dataLeftBehind, outdatedDaemons } from './since-start.js';
+import { namingStray } from './strays.js';
+import { workersFlaws } from './workers.js';
 import { myIdFlaw, zooKeeperFlaws } from './zookeeper.js';
 
 const SITE_FILES = ['core-site.xml', 'hdfs-site.xml'];
@@ -41,6 +50,12 @@ const withoutDataNode = (host: string): Flaw => ({
   condition: 'no-datanodes',
 });
 
+/** These come first, because the other rules would take the file's settings to be missing. */
+const xmlFlaws = (lab: Lab, all: readonly HostFiles[]): readonly Flaw[] =>
+  all.flatMap(({ host, confError }) =>
+    confError ? flawOfError(lab, host, confError, { readers: ['client'], condition: 'invalid-configuration/xml' }) : [],
+  );
+
 /** Each stage may assume that the earlier ones have found nothing that stops a daemon or a client. */
 function hdfsStages(lab: Lab, all: readonly HostFiles[]): readonly (() => readonly Flaw[])[] {
   const { plan } = lab;
@@ -56,21 +71,21 @@ function hdfsStages(lab: Lab, all: readonly HostFiles[]): readonly (() => readon
       read.flatMap((files) => (files.conf ? rule(files.host, files.conf, files) : [])),
       read,
     );
-  const xml = { readers: ['client'], condition: 'invalid-configuration/xml' } as const;
   return [
-    () => all.flatMap(({ host, confError }) => (confError ? flawOfError(lab, host, confError, xml) : [])),
     each((host, conf) => nameFlaws(plan, host, conf)),
     each((host, conf) => [...providerFlaws(host, conf), ...addressFlaws(lab, host, conf), ...uriFlaws(host, conf)]),
     each((host, conf) => [...nameNodeFlaws(plan, host, conf), ...listenerFlaws(plan, host, conf)]),
     () =>
       needed.flatMap((files) => lacks(files).map((file) => notCopied(file, sourceOf(file)?.host ?? '', files.host))),
     () => disagreements(read, (key) => fileOfKey(key) !== 'zoo.cfg'),
+    () => read.flatMap(({ host, conf }) => (conf ? identityFlaws(plan, host, conf) : [])),
     each((host, conf) => quorumFlaws(plan, host, conf)),
     () => read.flatMap((files) => listedPortFlaws(plan, files, all)),
     each((_host, _conf, files) => collisionFlaws(lab, files)),
     each((host, conf) => roles.flatMap((role) => (role.host === host && startFlaw(lab, role, conf)) || [])),
+    () => workersFlaws(lab, read),
     () => (roles.some(({ kind }) => kind === 'datanode') ? [] : read.map(({ host }) => withoutDataNode(host))),
-    () => [...read.flatMap((files) => harmlessFlaws(lab, files)), ...unlistedWorkers(lab, read), ...tickFlaws(all)],
+    () => [...read.flatMap((files) => harmlessFlaws(lab, files)), ...tickFlaws(all)],
   ];
 }
 
@@ -79,11 +94,18 @@ export function reviewFiles(lab: Lab, all: readonly HostFiles[] = readAllFiles(l
   const quorums = all.map(({ conf }) => orElse(() => conf && zooKeeperQuorum(conf), undefined)).filter(Boolean);
   // Tutorials that begin with manual failover set ZooKeeper up last.
   const needsZooKeeper = lab.plan.automaticFailover || !all.some(isWritten) || all.some((it) => it.zoo ?? it.zooError);
-  const ofZooKeeper = (): readonly Flaw[] =>
-    needsZooKeeper ? zooKeeperFlaws(lab, all, mostCommon(quorums) ?? []) : [];
+  const quorum = mostCommon(quorums) ?? [];
+  const ofZooKeeper = (): readonly Flaw[] => (needsZooKeeper ? zooKeeperFlaws(lab, all, quorum) : []);
+  // Without server.N lines, only the quorum shows whether one server is meant. A mistake that hides it comes first.
+  const isQuorumKnown = quorum.length > 0 && addressProblem(lab.plan, quorum) === undefined;
+  const isStandalone = all.some(({ zoo }) => zoo) && all.every(({ zoo }) => !zoo?.servers.length);
+  const ofHdfs = hdfsStages(lab, all);
+  const stages =
+    isStandalone && !isQuorumKnown && all.some(isWritten) ? [...ofHdfs, ofZooKeeper] : [ofZooKeeper, ...ofHdfs];
   const others: SetupProblem[] = [];
-  for (const stage of [ofZooKeeper, ...hdfsStages(lab, all)]) {
-    const problems = problemsOf(lab.plan, stage());
+  for (const stage of [() => xmlFlaws(lab, all), ...stages]) {
+    const flaws = stage().map((flaw) => namingStray(flaw, all));
+    const problems = problemsOf(lab.plan, flaws);
     const first = problems.find(({ effect }) => effect === 'stops');
     if (first !== undefined) return [withItsLikes(first, problems)];
     others.push(...problems);
