@@ -74,6 +74,9 @@ const SHIFTED_FILES: Readonly<Record<ConfKind, readonly string[]>> = {
   zookeeper: ['zoo.cfg'],
 };
 
+/** The lab wrote it into each copy, because the hosts have one address. From now on their names tell them apart. */
+const NAMENODE_ID = /[ \t]*<property>\s*<name>dfs\.ha\.namenode\.id<\/name>.*?<\/property>\n?/gs;
+
 /** The hosts' copies have shifted ports, which would now be shifted again. The rest of each file stays as it is. */
 function unshiftFiles(lab: Lab): void {
   const owners = new Map(
@@ -81,6 +84,7 @@ function unshiftFiles(lab: Lab): void {
   );
   const unshifted = (text: string): string =>
     text
+      .replace(NAMENODE_ID, '')
       .replace(new RegExp(`${SHARED_ADDRESS}(?=:(\\d+))`, 'g'), (name, port) => owners.get(Number(port))?.name ?? name)
       .replace(/(?<=[\w.]:|[Pp]ort\s*=\s*|zkfc\.port[^<]*<\/name>\s*<value>)\d+/g, (port) => {
         const host = owners.get(Number(port));

@@ -31,7 +31,7 @@ const RULES: readonly KeyRule[] = [
   { key: /^dfs\.namenode\.(http-address|shared\.edits\.dir)/, readers: ['namenode'] },
   { key: /^dfs\.ha\.automatic-failover\.enabled/, readers: ['namenode', 'zkfc'] },
   { key: /^(ha\.zookeeper\.(quorum|parent-znode)|dfs\.ha\.zkfc\.port)/, readers: ['zkfc'] },
-  { key: /^dfs\.ha\.namenode\.id/, readers: ['namenode', 'zkfc'], isLocal: true },
+  { key: /^dfs\.ha\.namenode\.id$/, readers: ['namenode', 'zkfc'], isLocal: true },
   { key: /^dfs\.ha\.fencing\.methods/, readers: ['zkfc'], isLocal: true },
   { key: /^dfs\.namenode\.name\.dir(?!\.restore)/, readers: ['namenode'], isLocal: true },
   { key: /^dfs\.journalnode\.(edits\.dir|rpc-address)/, readers: ['journalnode'], isLocal: true },

@@ -260,10 +260,11 @@ async function findOwnNameNode(context: RoleContext, conf: LoadedConfiguration):
   const names = await import('../../config/hadoop/nameservice.js');
   const isHere = await whatIsHere(context, conf);
   const id = context.nameservice ?? names.localNameservice(conf, isHere);
+  // A host that is built by hand has its own files. As in Hadoop, the key without a suffix wins over the address.
+  const given = isByHand(context.env.HALAB_DIR) ? conf.get('dfs.ha.namenode.id') : undefined;
+  if (given) return names.localNameNode(conf, id, isHere, given);
   // The hosts of a lab share one directory: dfs.ha.namenode.id in it is that of the host it was copied from.
-  // A host that is built by hand has its own files, so there the key wins over the address, as in Hadoop.
-  const isShared = context.hostName !== undefined && !isByHand(context.env.HALAB_DIR);
-  const here = isShared ? names.nameNodesOf(conf, id).filter(({ rpc }) => isHere(rpc.host)) : [];
+  const here = context.hostName === undefined ? [] : names.nameNodesOf(conf, id).filter(({ rpc }) => isHere(rpc.host));
   return here.length === 1 ? here[0]! : names.localNameNode(conf, id, isHere);
 }
 

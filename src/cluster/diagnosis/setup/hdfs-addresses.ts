@@ -22,7 +22,6 @@ import { addressProblem, type Flaw, fileOfKey, flawOfError } from './flaw.js';
 import { QUORUM } from './hdfs-names.js';
 
 const JOURNAL_ADDRESS = 'dfs.journalnode.rpc-address';
-const NAMENODE_ID = 'dfs.ha.namenode.id';
 const condition = 'invalid-configuration/address';
 
 /** The keys that name other hosts, with the functions that parse them. */
@@ -96,10 +95,10 @@ export function nameNodeFlaws(plan: Plan, host: string, conf: LoadedConfiguratio
 
 /** dfs.ha.namenode.id wins over the addresses, so a copy of it makes a NameNode take itself for another. */
 export function identityFlaws(plan: Plan, host: string, conf: LoadedConfiguration): readonly Flaw[] {
-  const { nameservice, nameNodes } = hdfsLayoutOf(conf);
-  const key = [`${NAMENODE_ID}.${nameservice}`, NAMENODE_ID].find((each) => conf.get(each));
+  const key = 'dfs.ha.namenode.id';
+  const { nameNodes } = hdfsLayoutOf(conf);
   const value = nameNodes.find(({ rpc }) => hostNamed(plan, rpc.host)?.name === host)?.nameNodeId;
-  if (key === undefined || !value || conf.get(key) === value) return [];
+  if (!conf.get(key) || !value || conf.get(key) === value) return [];
   const text = `${key} is ${conf.get(key)}, but ${host} has the address of ${value}`;
   const fix = `set ${key} to ${value}, or remove it`;
   return [{ host, file: 'hdfs-site.xml', key, value, text, fix, condition: 'host-specific-files' }];
