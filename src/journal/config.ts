@@ -1,6 +1,7 @@
 /** What a JournalNode needs of a Hadoop configuration. Defaults are Hadoop's own. */
 import { LabError, hasCode } from '../base/errors.js';
 import { parseHostPort } from '../base/host-port.js';
+import { symptomOr } from '../base/symptoms.js';
 import type { Configuration } from '../config/hadoop/contract.js';
 import type { ReadFile } from '../config/hadoop/groups.js';
 import { ipcClientFrom, type IpcClientKeys } from '../config/hadoop/ipc-client.js';
@@ -105,7 +106,7 @@ function absolute(conf: Configuration, key: string, directory: string): string {
   if (!directory.startsWith('/')) {
     throw new LabError(
       'BAD_CONFIG',
-      `${key} in ${conf.sourceOf(key)}: Journal dir '${directory}' should be an absolute path`,
+      `${symptomOr('', `${key} in ${conf.sourceOf(key)}: `)}Journal dir '${directory}' should be an absolute path`,
       {
         remedy: 'Give a path that begins with /.',
       },

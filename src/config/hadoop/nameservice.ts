@@ -5,6 +5,7 @@
 import { LabError } from '../../base/errors.js';
 import { isAddress, isWildcard, parseHostPort as parseAddress } from '../../base/host-port.js';
 import { checkLimit, type LimitName } from '../../base/limits.js';
+import { symptomOr } from '../../base/symptoms.js';
 import { javaTrim } from '../properties.js';
 import { firstStrayIn, type StrayCharacter } from '../stray-characters.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
@@ -102,7 +103,8 @@ const containing = (stray: StrayCharacter | undefined): string => (stray ? `: it
 function notHostPort(text: string, where: string, usual: string): LabError {
   const stray = firstStrayIn(text);
   const remedy = stray?.remedy ?? usual;
-  return new LabError('BAD_CONFIG', `${where}: "${text}" is not host:port${containing(stray)}`, {
+  const symptom = `Does not contain a valid host:port authority: ${text}`;
+  return new LabError('BAD_CONFIG', symptomOr(symptom, `${where}: "${text}" is not host:port${containing(stray)}`), {
     remedy: PLACEHOLDER.test(text)
       ? LEFT_OPEN
       : SEPARATOR.test(text)
@@ -334,7 +336,10 @@ export function localNameNode(
   throw new LabError(
     'BAD_CONFIG',
     local.length === 0
-      ? `no NameNode of ${nameserviceId} has its rpc-address on this host: ${list}`
+      ? symptomOr(
+          `Could not determine own NN ID in namespace '${nameserviceId}'.`,
+          `no NameNode of ${nameserviceId} has its rpc-address on this host: ${list}`,
+        )
       : `${local.length} NameNodes of ${nameserviceId} have their rpc-address on this host: ${list}`,
     { remedy: 'Set dfs.ha.namenode.id to select the one that runs here.' },
   );

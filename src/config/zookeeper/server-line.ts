@@ -5,6 +5,7 @@
  */
 import type { LabError } from '../../base/errors.js';
 import { javaHost, splitHostPort } from '../../base/host-port.js';
+import { showsOnlySymptoms } from '../../base/symptoms.js';
 import { javaTrim, type JavaProperty } from '../properties.js';
 import type { PeerAddress, QuorumServer } from '../quorum-peer-config.js';
 import { bad, parseLong } from './values.js';
@@ -40,7 +41,7 @@ function parseAddress(
   const parts = splitHostPort(text);
   if (parts === undefined) throw bad(property, `"${text}" has an opening bracket without a closing "]:"`, remedy);
   const [host = '', quorumText, electionText, role] = parts;
-  if (quorumText !== undefined && electionText === undefined)
+  if (quorumText !== undefined && electionText === undefined && !showsOnlySymptoms())
     throw bad(property, 'the election port is missing', remedy);
   if (quorumText === undefined || electionText === undefined || parts.length > 4) throw wrongForm();
   const quorumPort = portOf(property, quorumText, remedy);

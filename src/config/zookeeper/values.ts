@@ -3,6 +3,7 @@
  * line and key. Every such error ends a server with Apache's exit code 2 (ExitCode.INVALID_INVOCATION).
  */
 import { LabError } from '../../base/errors.js';
+import { symptomOr } from '../../base/symptoms.js';
 import type { JavaProperty } from '../properties.js';
 import { FILL_IN, TEMPLATE } from '../template.js';
 import { invisibleIn, readable } from './invisible.js';
@@ -19,7 +20,8 @@ export function bad(property: JavaProperty, problem: string, remedy: string): La
   const { file, key, line } = property;
   const invisible = hasComment(property) ? undefined : invisibleIn(property);
   const cause = invisible === undefined ? '' : `, because ${invisible.problem}`;
-  return new LabError('BAD_CONFIG', `${readable(placeOf(property))}: ${readable(problem)}${cause}`, {
+  const message = symptomOr(problem, `${readable(placeOf(property))}: ${readable(problem)}${cause}`);
+  return new LabError('BAD_CONFIG', message, {
     remedy: TEMPLATE.test(`${key}=${property.raw}`)
       ? FILL_IN
       : hasComment(property)
@@ -47,7 +49,11 @@ export function integer(property: JavaProperty): number {
   const { value } = property;
   const number = wholeNumber(value);
   if (number === undefined)
-    throw bad(property, `"${value}" is not a whole number`, 'Use digits only, without a unit or a trailing comment.');
+    throw bad(
+      property,
+      symptomOr(`java.lang.NumberFormatException: For input string: "${value}"`, `"${value}" is not a whole number`),
+      'Use digits only, without a unit or a trailing comment.',
+    );
   if (BigInt.asIntN(32, number) !== number)
     throw bad(property, `"${value}" does not fit in 32 bits`, 'write a number up to 2147483647');
   return Number(number);

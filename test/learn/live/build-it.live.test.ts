@@ -104,7 +104,9 @@ test.for(['en', 'zh'])('build-it plays to its end in %s', { timeout: 600_000 }, 
   expect(strayProcesses(dir).length).toBeGreaterThan(13);
   await quit();
   expect(existsSync(dir)).toBe(false);
-  expect(readdirSync(home).sort()).toEqual(['state', 'tmux']);
+  expect(readdirSync(home).sort()).toEqual(['.cache', 'state', 'tmux']);
+  // The shell's confinement needs this directory to exist.
+  expect(readdirSync(join(home, '.cache'), { recursive: true })).toEqual(['halab']);
   expect(progress().completed).toBe(true);
 });
 
