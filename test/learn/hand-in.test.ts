@@ -10,8 +10,8 @@ import { SeededRandom } from '../../src/base/prng.js';
 import { readProgress, saveProgress } from '../../src/learn/player/progress.js';
 import { halab } from '../tools/said.js';
 
-let home;
-let dir;
+let home = '';
+let dir = '';
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'halab-test-'));
   dir = join(home, 'class');

@@ -8,8 +8,9 @@ import { orElse } from '../../base/or-else.js';
 import type { LogLevel } from '../../host/live/index.js';
 import { LineTail } from '../../host/live/line-tail.js';
 import { rotatedFile } from '../../host/live/rotation.js';
-import { rolesOfPlan, type Lab } from '../plan/plan.js';
+import { rolesOfPlan, type Lab, type PlannedRole } from '../plan/plan.js';
 import { eventsFile, logFile } from '../state/state-dir.js';
+import { hostLogFile } from './installations.js';
 import { followEventsOfType } from './lab-events.js';
 import { parseLogLine } from './log-lines.js';
 
@@ -54,6 +55,28 @@ export function reportMissingLogs({ dir }: Lab, ids: readonly string[], onDamage
   for (const id of absent)
     if (launches.some((event) => event.type === 'RoleLaunched' && event.target === id))
       onDamage({ path: logFile(dir, id), kind: 'missing', detail: `missing, although ${id} has been started` });
+}
+
+export interface LastLaunch {
+  /** The log's name on the host. */
+  readonly name: string;
+  /** 0 if the launch is not recorded. */
+  readonly startedMs: number;
+  /** The end of what the process has logged. */
+  readonly lines: readonly LogLine[];
+}
+
+/** On a blank host, a role's id follows the files, so only the log's name tells which role was launched last. */
+export function lastLaunchOn(lab: Lab, { kind, host }: Pick<PlannedRole, 'kind' | 'host'>, lines: number): LastLaunch {
+  const named = hostLogFile(lab, { id: kind, kind, host, ports: [] });
+  const inodeOf = (path: string): number | undefined => statSync(path, { throwIfNoEntry: false })?.ino;
+  const events = followEventsOfType(eventsFile(lab.dir, 'lab'), 'RoleLaunched')();
+  const { target: id = kind, wallMs: startedMs = 0 } =
+    events
+      .flatMap((event) => (event.type === 'RoleLaunched' ? event : []))
+      .findLast(({ target }) => inodeOf(logFile(lab.dir, target)) === inodeOf(named)) ?? {};
+  const all = new LogTail(id, logFile(lab.dir, id), lines).read();
+  return { name: basename(named), startedMs, lines: all.filter(({ wallMs }) => wallMs >= startedMs) };
 }
 
 /** LogTail follows one log file. */

@@ -83,11 +83,12 @@ export class Boundary {
     if (meansOwnHost && address !== undefined) return address;
     // A peer named it: a DataNode that joined from this machine, or one of a cluster whose address the user typed.
     if (where === undefined && (this.#hasLeft || (isAddress(name) && isLoopback(name)))) return host;
+    const place = where === undefined ? '' : `${where}: `;
     throw new LabError(
       'OUTSIDE_LAB',
       symptomOr(
         `java.net.UnknownHostException: ${host}`,
-        `${where === undefined ? '' : `${where}: `}${host} is not a host of this lab, so the lab does not connect to it`,
+        `${place}${host} is not a host of this lab, so the lab does not connect to it`,
       ),
       { remedy: 'To reach it on purpose, type its address on the command line.', data: { host } },
     );

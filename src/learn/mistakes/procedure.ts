@@ -126,7 +126,7 @@ export function render(file: FileName, properties: Properties[FileName]): string
   return `<?xml version="1.0" encoding="UTF-8"?>\n<configuration>\n${elements.join('')}</configuration>\n`;
 }
 
-export const myidOf = (host: string): number => HOSTS.findIndex((each) => each === host) + 1;
+export const myidOf = (host: string): number => (HOSTS as readonly string[]).indexOf(host) + 1;
 
 function stepsOf(values: Values, files: Procedure['files']): readonly ProcedureStep[] {
   const { first, second, dataDir } = values;

@@ -1,13 +1,8 @@
 /** Observes an exercise's cluster: which daemons work, what they logged, and whether clients get the files. */
-import { statSync } from 'node:fs';
-import { basename } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from '../../cluster/plan/plan.js';
 import { probeLab } from '../../cluster/probe.js';
-import { hostLogFile } from '../../cluster/process/installations.js';
-import { readEventFile } from '../../cluster/process/lab-events.js';
-import { type LogLine, LogTail } from '../../cluster/process/logs.js';
-import { logFile } from '../../cluster/state/state-dir.js';
+import { lastLaunchOn, type LogLine } from '../../cluster/process/logs.js';
 import type { RoleStatus } from '../../cluster/status.js';
 import { rolesOf } from '../../observe/cluster-state.js';
 import { isServing } from '../live/facts.js';
@@ -71,19 +66,13 @@ const LOG_LINES = 300;
 const RECORD_LINES = 4;
 
 export function lastRunOf(lab: Lab, { kind, host }: Daemon): LastRun {
-  const named = hostLogFile(lab, { id: kind, kind, host, ports: [] });
-  // A role's id follows the files, so only the log's name tells which one was started last.
-  const inodeOf = (path: string): number | undefined => statSync(path, { throwIfNoEntry: false })?.ino;
-  const launches = readEventFile(lab.dir, 'lab').filter((event) => event.type === 'RoleLaunched');
-  const { target: id = kind, wallMs: startedMs = 0 } =
-    launches.findLast(({ target }) => inodeOf(logFile(lab.dir, target)) === inodeOf(named)) ?? {};
-  const lines = new LogTail(id, logFile(lab.dir, id), LOG_LINES).read().filter(({ wallMs }) => wallMs >= startedMs);
+  const { name, startedMs, lines } = lastLaunchOn(lab, { kind, host }, LOG_LINES);
   const last = (level: LogLine['level']): number =>
     lines.findLastIndex((line) => line.level === level && !line.continued && !line.text.includes('RECEIVED SIGNAL'));
   const at = last('error') >= 0 ? last('error') : last('warn');
   const end = lines.findIndex(({ continued }, index) => index > at && !continued);
   const record = at < 0 ? [] : lines.slice(at, end < 0 ? undefined : end).slice(0, RECORD_LINES);
-  const log = `/opt/${kind === 'zookeeper' ? kind : 'hadoop'}/logs/${basename(named)}`;
+  const log = `/opt/${kind === 'zookeeper' ? kind : 'hadoop'}/logs/${name}`;
   return { log, startedMs, complaint: record.map(({ text }) => text.trim()) };
 }
 

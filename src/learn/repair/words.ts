@@ -92,7 +92,9 @@ const CAUSES: Readonly<Record<Exclude<Repair['cause'], 'edit'>, Text>> = {
   outdated: { en: 'A daemon reads its files only when it starts.', zh: '进程只在启动时读取配置文件。' },
   start: { en: 'No mistake was found in its files. Start it again.', zh: '它的配置文件里没有发现错误。请重新启动它。' },
   lost: {
-    en: 'The original data is gone, or the cause is unknown. This discards your changes and builds the same broken cluster again.',
+    en:
+      'The original data is gone, or the cause is unknown. ' +
+      'This discards your changes and builds the same broken cluster again.',
     zh: '原有的数据已经丢失，或者原因不明。下面的命令会丢弃你的改动，重新搭建同一个故障集群。',
   },
 };

@@ -15,13 +15,11 @@ import { edited } from './student.js';
 const exercises = Array.from({ length: 300 }, (_, index) => drawExercise(`${20_270_001 + index}`));
 
 test('a seed keeps its cluster', () => {
-  expect(drawExercise('20270142').mistakes.map(({ truth }) => truth.description)).toMatchInlineSnapshot(`
-    [
-      "In core-site.xml on m1, a blank line precedes the XML declaration.",
-      "hdfs-site.xml on m1, m2, m3 has "dfs.namenode.rpc-address.ns1.n02=n2:8020" for dfs.namenode.rpc-address.ns1.n02.",
-    ]
-  `);
-  expect(hash('sha256', JSON.stringify(exercises)).slice(0, 16)).toMatchInlineSnapshot(`"6179e3d34fe5f3b8"`);
+  expect(drawExercise('20270142').mistakes.map(({ truth }) => truth)).toMatchObject([
+    { description: 'In core-site.xml on m1, a blank line precedes the XML declaration.' },
+    { hosts: ['m1', 'm2', 'm3'], written: { key: 'dfs.namenode.rpc-address.ns1.n02', value: 'n2:8020' } },
+  ]);
+  expect(hash('sha256', JSON.stringify(exercises)).slice(0, 16)).toBe('6179e3d34fe5f3b8');
 });
 
 test('a cluster has one to three mistakes in different places, and neighbouring seeds differ', () => {
