@@ -3,6 +3,7 @@
  * at any time. A poll of an unchanged log costs two stat calls.
  */
 import { lstatSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
 import type { OnDamage } from '../../base/file-damage.js';
 import { orElse } from '../../base/or-else.js';
 import type { LogLevel } from '../../host/live/index.js';
