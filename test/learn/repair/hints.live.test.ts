@@ -19,7 +19,7 @@ const seeds = process.env.REPAIR_SEEDS?.split(',') ?? [
 
 /** The words with which halab advises, and the sentences of Apache's daemons that have one. */
 const ADVICE = /\b(halab \w|did you mean|for example|instead|(set|write|add|create|rename|fix|specify|check|use) \S)/i;
-const APACHE = /is not set|Run with -formatZK|Couldn't create proxy|Usage: hadoop|^-\w|Could not create/;
+const APACHE = /is not set|Run with -formatZK|Couldn't create proxy|\[-setfacl /;
 
 const adviceIn = (text) => text.split('\n').filter((line) => ADVICE.test(line) && !APACHE.test(line));
 
