@@ -10,16 +10,16 @@ import { Student } from './student.js';
 
 const LONG = { timeout: 400_000 };
 
-/** A relative directory, no bootstrap and no formatZK; a wrong myid, malformed XML; a file that was not copied. */
-const IN_GATE = ['18', '10'];
+/** A relative directory, no bootstrap and no formatZK. */
+const IN_GATE = ['18'];
 const seeds = process.env.REPAIR_SEEDS?.split(',') ?? [
   ...IN_GATE,
-  ...(isExtended ? ['2', '5', '6', '17', '27', '32'] : []),
+  ...(isExtended ? ['2', '5', '6', '10', '17', '27', '32', '2027010302', '2027010325'] : []),
 ];
 
 /** The words with which halab advises, and the sentences of Apache's daemons that have one. */
 const ADVICE = /\b(halab \w|did you mean|for example|instead|(set|write|add|create|rename|fix|specify|check|use) \S)/i;
-const APACHE = /is not set|Run with -formatZK|Couldn't create proxy|\[-setfacl /;
+const APACHE = /is not set|Run with -formatZK|Couldn't create proxy|\[-setfacl |^-\w+ <.*> +specify /;
 
 const adviceIn = (text) => text.split('\n').filter((line) => ADVICE.test(line) && !APACHE.test(line));
 
@@ -59,14 +59,15 @@ test.for(seeds)('the seed %s is broken as drawn, keeps its secret, and its hints
   const refused = await student.type('for c in check status up "predict $HADOOP_CONF_DIR"; do halab $c; done');
   expect(refused.output.match(/^halab: .* is not available until .*\n {2}Use jps.*\n/gm).join('')).toBe(refused.output);
 
-  const problems = await student.followHints();
+  const problems = await student.followHints(async ([, log]) => {
+    const [, host, path, line] = /on (m\d), (\S+), says:\n {2}(.*)/.exec(log) ?? [];
+    if (line !== undefined) expect((await student.type(`ssh ${host} cat ${path}`)).output).toContain(line);
+  });
   if (process.env.REPAIR_SEEDS) console.log(student.transcript);
   expect(student.progress.completed).toBe(true);
   for (const [daemon, log, repair] of problems) {
     expect([daemon, log, repair].map((hint) => hint.slice(0, 8))).toEqual(['Hint 1/3', 'Hint 2/3', 'Hint 3/3']);
     expect(adviceIn(daemon + log)).toEqual([]);
-    const [, host, path, line] = /on (m\d), (\S+), says:\n {2}(.*)/.exec(log) ?? [];
-    if (line !== undefined) expect((await student.type(`ssh ${host} cat ${path}`)).output).toContain(line);
   }
   const repairs = problems.map(([, , repair]) => repair).join('');
   for (const { truth } of exercise.mistakes) expect(repairs).toContain(repairOf(truth));

@@ -107,7 +107,7 @@ export class Student {
   }
 
   /** Takes every hint and does what it says. Returns the three stages of each problem, up to a pass or a `restart`. */
-  async followHints() {
+  async followHints(beforeRepair = async (_stages) => {}) {
     const problems = [];
     for (let turn = 0; turn < MAX_PROBLEMS; turn++) {
       const daemon = await this.ask('hint');
@@ -120,6 +120,7 @@ export class Student {
       while (!stages.at(-1).startsWith('Hint 3/3') && stages.length < 6) stages.push(await this.ask('hint'));
       problems.push(stages.slice(-3));
       if (stages.at(-1).endsWith('  restart\n')) return problems;
+      await beforeRepair(problems.at(-1));
       await this.follow(stages.at(-1));
     }
     throw new Error(`The hints do not lead to a pass:\n${this.transcript}`);
