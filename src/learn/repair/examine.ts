@@ -40,7 +40,7 @@ export function firstAiling(states: readonly DaemonState[]): readonly DaemonStat
   return ailing.every(({ isRunning }) => isRunning) ? ailing : ailing.filter(({ isRunning }) => !isRunning);
 }
 
-/** The state of every daemon, in their start order, once the cluster can no longer get well by itself. */
+/** The state of every daemon, in their start order, once the cluster has had time to recover by itself. */
 export async function settledStates(
   lab: Lab,
   exercise: Exercise,

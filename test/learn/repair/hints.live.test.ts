@@ -12,6 +12,8 @@ const LONG = { timeout: 400_000 };
 
 /** A relative directory, no bootstrap and no formatZK. */
 const IN_GATE = ['18'];
+/** As on macOS, where the hosts share an address and the lab shifts their ports. */
+const ON_ONE_ADDRESS = ['5', '27', '32'];
 const seeds = process.env.REPAIR_SEEDS?.split(',') ?? [
   ...IN_GATE,
   ...(isExtended ? ['2', '5', '6', '10', '17', '27', '32', '2027010302', '2027010325'] : []),
@@ -47,7 +49,7 @@ const repairOf = ({ key, file, step }) =>
 
 test.for(seeds)('the seed %s is broken as drawn, keeps its secret, and its hints repair it', LONG, async (seed) => {
   const exercise = drawExercise(seed);
-  const student = new Student();
+  const student = new Student(ON_ONE_ADDRESS.includes(seed) ? { HALAB_ONE_ADDRESS: '1' } : {});
   await student.open(seed);
   await expectBrokenAsDrawn(student, exercise);
 

@@ -44,7 +44,8 @@ export class Student {
   lab;
   #session;
 
-  constructor() {
+  constructor(variables = {}) {
+    Object.assign(this.env, variables);
     onTestFinished(async () => {
       await this.lab?.close(true);
       rmSync(this.env.XDG_STATE_HOME, { recursive: true, maxRetries: 10 });
