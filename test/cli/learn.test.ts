@@ -104,12 +104,12 @@ test('check names the file and the line, and --html does not overwrite a lesson'
   expect(readFileSync(file, 'utf8')).toBe(text);
 });
 
-test('--html overwrites only a page', async () => {
+test.each(['learn failover --html', 'dash --sim --svg'])('%s overwrites only a file of its kind', async (line) => {
   const file = join(home, 'notes.txt');
   writeFileSync(file, 'mine');
-  expect(await halab('learn', 'failover', '--html', file)).toMatchObject({
+  expect(await halab(...line.split(' '), file)).toMatchObject({
     code: 2,
-    err: expect.stringContaining('only an .html'),
+    err: expect.stringContaining('overwrites only an .'),
   });
   expect(readFileSync(file, 'utf8')).toBe('mine');
 });

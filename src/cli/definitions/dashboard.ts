@@ -9,6 +9,8 @@ import { addClusterOptions, wholeNumber } from './shape.js';
 const SIM_FLAGS = ['seed', 'profile', 'namenodes', 'datanodes', 'observers', 'manualFailover', 'set'];
 
 async function runDash(topology: string | undefined, options: object): Promise<number | undefined> {
+  if ('svg' in options)
+    (await import('../../explain/output/destinations.js')).checkDestinations({ svg: String(options.svg) });
   if ('sim' in options) return (await import('../commands/dash-sim.js')).dashSim(topology, options as never);
   const flag = SIM_FLAGS.find((name) => name in options)?.replace('manualFailover', 'manual-failover');
   if (topology !== undefined || flag !== undefined)
