@@ -27,7 +27,7 @@ const times = values.filter(({ value }) => durationParser(value) !== undefined);
 /** Add a placeholder here only if its values are not durations. */
 const OTHER_PLACEHOLDERS = `a a..b address args arguments b budget by command dir directory drill drills file files for
   host hosts i/n id ids image key=a..b[:steps] key=value language lessons level line mode n name name=value nameservice
-  part party path paths port ports profile rate role routes run runs shell source state target targets time times
+  part party path paths port ports profile rate role routes run runs seed shell source state target targets time times
   topology version version|dir what`.split(/\s+/);
 
 /** Their names or descriptions suggest a duration. */

@@ -36,7 +36,7 @@ export function addLearnCommands(halab: HalabCommand): void {
       new Option('--lang <language>', 'Language, by default from the locale').choices(LANGUAGES).argParser(languageOf),
     )
     .addOption(
-      new Option('--seed <text>', 'Selects the broken cluster; for example, your student number')
+      new Option('--seed <seed>', 'Selects the broken cluster; for example, your student number')
         .argParser(seedOf)
         .conflicts(['print', 'html', 'json', 'mark']),
     )
@@ -49,7 +49,7 @@ export function addLearnCommands(halab: HalabCommand): void {
         'lang',
       ]),
     )
-    .option('--student <text>', 'Your name, for --hand-in', shortText)
+    .option('--student <name>', 'Your name, for --hand-in', shortText)
     .addOption(
       new Option('--mark <dir>', 'Print a table of the hand-in files in a directory').conflicts([
         'print',
