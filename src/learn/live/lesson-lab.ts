@@ -21,6 +21,8 @@ const copiedExamplesDir = (dir: string): string => join(drillDir(dir), '.example
 
 export class LessonLab {
   lab: Lab;
+  /** `$CONF` */
+  readonly confDir: string;
   /** Where the shell begins. */
   readonly workDir: string;
   readonly #start: LiveLesson['start'];
@@ -28,6 +30,7 @@ export class LessonLab {
 
   private constructor(lab: Lab, start: LiveLesson['start'], dismissGuard: () => void) {
     this.lab = lab;
+    this.confDir = drillDir(lab.dir);
     // A running cluster needs no files from the learner, so what they write is their own, and outlasts the lab.
     this.workDir = start === 'running' ? `${lab.dir}.files` : hostRoot(lab.dir, HOSTS[0]);
     this.#start = start;
@@ -63,7 +66,7 @@ export class LessonLab {
   get variables(): Readonly<Record<string, string>> {
     const { dir, plan } = this.lab;
     if (this.#start === 'broken') return {};
-    return { CONF: drillDir(dir), EXAMPLES: plan.byHand?.home === undefined ? examplesDir() : copiedExamplesDir(dir) };
+    return { CONF: this.confDir, EXAMPLES: plan.byHand?.home === undefined ? examplesDir() : copiedExamplesDir(dir) };
   }
 
   get hasOwnFiles(): boolean {
