@@ -23,14 +23,16 @@ const prints = (pattern) => async (command) => {
   expect(`${out}${err}`).toMatch(pattern);
 };
 
-const shows = (pattern) => async (command) => {
-  const line = `PATH="$PWD/lab/bin:$PATH"; ${typed(command)}; echo "exit code $?"; cat`;
-  await tmux('new-session', '-d', '-x', '100', '-y', '30', '-c', clone, line);
-  await expect.poll(screen).toMatch(pattern);
-  await tmux('send-keys', 'q');
-  await expect.poll(screen).toContain('exit code 0');
-  await tmux('kill-session');
-};
+const shows =
+  (pattern, leaving = ['q']) =>
+  async (command) => {
+    const line = `PATH="$PWD/lab/bin:$PATH"; ${typed(command)}; echo "exit code $?"; cat`;
+    await tmux('new-session', '-d', '-x', '100', '-y', '30', '-c', clone, line);
+    await expect.poll(screen).toMatch(pattern);
+    await tmux('send-keys', ...leaving);
+    await expect.poll(screen).toContain('exit code 0');
+    await tmux('kill-session');
+  };
 
 const IN_TABLE = {
   'halab up --blank --name blank': (command) =>
@@ -39,7 +41,7 @@ const IN_TABLE = {
     await prints(/course\.html/)(command);
     expect(readFileSync(join(clone, 'course.html'), 'utf8')).toMatch(/playground/i);
   },
-  'halab learn failover': shows(/haadmin -getAllServiceState/),
+  'halab learn failover': shows(/haadmin -getAllServiceState\n\[.*@m1\]/, ['quit', 'Enter']),
   'halab dash --sim': shows(/ACTIVE/),
   'halab drill run zombie-wakes --sim': prints(/^PASSED/m),
   [`halab up ${PROJECT} --name compose && halab shell --name compose -- ${PROJECT}/test-failover.sh`]: (command) =>
@@ -58,7 +60,6 @@ const IN_TABLE = {
 
 const IN_TEXT = {
   'lab/kill-active.sh': prints(/PASSED/),
-  'halab hdfs': (command) => prints(/active/)(`${command} haadmin -getAllServiceState`),
 };
 
 afterAll(async () => {
