@@ -4,7 +4,6 @@ import { LabError, messageOf } from '../../base/errors.js';
 import { shellWord } from '../../base/shell-word.js';
 import { terminalText, type Capabilities } from '../../dashboard/terminal-text.js';
 import { plainText, span, type Line } from '../../dashboard/text.js';
-import { checkDestinations } from '../../explain/output/destinations.js';
 import { listLessons } from '../../learn/format/catalogue.js';
 import { contentOf, lessonNamed, localeLanguage } from '../../learn/player/course.js';
 import { readProgress } from '../../learn/player/progress.js';
@@ -114,7 +113,7 @@ async function writePage(file: string, lessons: readonly LessonInfo[], language:
     throw new LabError('USAGE', `--html expects the page to write, but ${file} names a lesson.`, {
       remedy: 'Name the lesson first: halab learn LESSON --html course.html',
     });
-  checkDestinations({ html: file });
+  (await import('../../explain/output/destinations.js')).checkDestinations({ html: file });
   const page = await (await import('../../learn/page/page.js')).coursePage(lessons, language);
   if (file === '-') return printPage(page);
   await writeFile(file, page).catch((error: unknown) => {

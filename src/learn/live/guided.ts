@@ -20,8 +20,8 @@ const WAIT_MS = 45_000;
 const QUIET_MS = 2000;
 
 export class GuidedSession implements Session {
-  readonly coach: Coach;
-  readonly say: Say;
+  readonly #coach: Coach;
+  readonly #say: Say;
   readonly #lesson: LiveLesson;
   readonly #lab: LessonLab;
   readonly #options: LiveOptions;
@@ -29,8 +29,8 @@ export class GuidedSession implements Session {
 
   constructor(lesson: LiveLesson, lab: LessonLab, options: LiveOptions, say: Say) {
     const [{ saved }, { length }] = [options, lesson.steps];
-    this.coach = new Coach(lesson, saved?.steps === length ? Math.min(Math.max(saved.step - 1, 0), length - 1) : 0);
-    this.say = say;
+    this.#coach = new Coach(lesson, saved?.steps === length ? Math.min(Math.max(saved.step - 1, 0), length - 1) : 0);
+    this.#say = say;
     this.#lesson = lesson;
     this.#lab = lab;
     this.#options = options;
@@ -41,27 +41,27 @@ export class GuidedSession implements Session {
   }
 
   get isFinished(): boolean {
-    return this.coach.isFinished;
+    return this.#coach.isFinished;
   }
 
   async begin(isKept: boolean): Promise<void> {
-    this.say([{ type: isKept ? 'resumed' : 'intro' }]);
+    this.#say([{ type: isKept ? 'resumed' : 'intro' }]);
     this.#save();
     if (this.#lesson.start === 'running' && this.#lab.lab.startedAt === undefined) return this.#startCluster();
-    if (this.coach.expected('running').length === 0) return;
-    this.say([{ type: 'restarting' }]);
+    if (this.#coach.expected('running').length === 0) return;
+    this.#say([{ type: 'restarting' }]);
     // The coach then names the daemons that are still missing.
-    await this.#restartDaemons().catch((error: unknown) => this.say([{ type: 'mistake', text: errorText(error) }]));
+    await this.#restartDaemons().catch((error: unknown) => this.#say([{ type: 'mistake', text: errorText(error) }]));
   }
 
   #save(): void {
-    const [{ steps }, { isFinished: completed, answers }] = [this.#lesson, this.coach];
-    const step = completed ? 0 : this.coach.completed + 1;
+    const [{ steps }, { isFinished: completed, answers }] = [this.#lesson, this.#coach];
+    const step = completed ? 0 : this.#coach.completed + 1;
     this.#options.onProgress({ completed, step, steps: steps.length, ...answersIn(steps, answers) });
   }
 
   async #startCluster(): Promise<void> {
-    this.say([{ type: 'starting' }]);
+    this.#say([{ type: 'starting' }]);
     const { dir, env } = this.#lab.lab;
     const { lab, described } = await openOrMakeLab({ dir, name: undefined, env }, { isListed: false });
     await bringUp(lab, described, { wait: 'active', memory: false, signal: this.#options.signal });
@@ -70,8 +70,8 @@ export class GuidedSession implements Session {
   /** The ZKFC of the NameNode that was active starts first, because the next steps rely on who wins the election. */
   async #restartDaemons(): Promise<void> {
     const { lab } = this.#lab;
-    const running = this.coach.expected('running');
-    const [active] = this.coach.expected('active');
+    const running = this.#coach.expected('running');
+    const [active] = this.#coach.expected('active');
     const roles = rolesOfPlan(lab.plan).filter(({ id }) => running.includes(id));
     const rivals = roles.filter(({ kind, nameNodeId }) => kind === 'zkfc' && nameNodeId !== active);
     const arena = openLiveArena(lab);
@@ -89,19 +89,19 @@ export class GuidedSession implements Session {
   }
 
   async answer({ request, argument, typed, signal }: Prompt): Promise<void> {
-    if (request === 'task') this.say(this.coach.task());
-    else if (request === 'answer') this.#advance(() => this.coach.answer(argument));
+    if (request === 'task') this.#say(this.#coach.task());
+    else if (request === 'answer') this.#advance(() => this.#coach.answer(argument));
     else if (request === 'hint') {
       await this.#update();
-      this.say(this.coach.hint());
+      this.#say(this.#coach.hint());
     } else await this.#check(typed, signal);
   }
 
   #advance(change: () => readonly Remark[]): void {
-    const { completed } = this.coach;
+    const { completed } = this.#coach;
     const remarks = change();
-    if (this.coach.completed > completed) this.#save();
-    this.say(remarks);
+    if (this.#coach.completed > completed) this.#save();
+    this.#say(remarks);
   }
 
   async #update(typed?: Typed): Promise<void> {
@@ -109,22 +109,22 @@ export class GuidedSession implements Session {
     if (this.isFinished) return;
     const { lab } = this.#lab;
     const facts = await readFacts(lab, this.#paths);
-    this.#advance(() => this.coach.update(facts, typed, reviewConfiguration(lab)));
+    this.#advance(() => this.#coach.update(facts, typed, reviewConfiguration(lab)));
   }
 
   async #check(typed: Typed | undefined, signal: AbortSignal): Promise<void> {
     // After a wait that timed out or was interrupted, the learner needs the prompt to investigate.
-    const hasWaited = this.coach.isWaiting;
+    const hasWaited = this.#coach.isWaiting;
     await this.#update(typed);
     if (hasWaited || (await this.#settles(QUIET_MS, signal))) return;
-    this.say([{ type: 'waiting' }]);
-    if (!(await this.#settles(WAIT_MS, signal))) this.say(this.coach.hint());
+    this.#say([{ type: 'waiting' }]);
+    if (!(await this.#settles(WAIT_MS, signal))) this.#say(this.#coach.hint());
   }
 
   /** Polls while the coach is waiting. Returns false on a timeout. */
   async #settles(timeoutMs: number, signal: AbortSignal): Promise<boolean> {
     const deadline = performance.now() + timeoutMs;
-    while (this.coach.isWaiting && !signal.aborted) {
+    while (this.#coach.isWaiting && !signal.aborted) {
       if (performance.now() > deadline) return false;
       await sleep(POLL_MS);
       await this.#update();
