@@ -8,8 +8,15 @@ export const POLL = { timeout: 60_000, interval: 50 };
 export const textOf = (page, selector) =>
   page.evaluate((css) => document.querySelector(css)?.textContent ?? '', selector);
 export const shows = (page, selector, pattern) => expect.poll(() => textOf(page, selector), POLL).toMatch(pattern);
+
+/** Resolves when the page has followed the fragment. The present one would cause no event, so it is an error. */
 export const go = (page, hash) =>
-  page.evaluate(`new Promise((done) => { onhashchange = () => done(); location.hash = ${JSON.stringify(hash)} })`);
+  page.evaluate(`new Promise((done) => {
+    const before = location.href;
+    onhashchange = () => done();
+    location.hash = ${JSON.stringify(hash)};
+    if (location.href === before) throw new Error('The page is already at ' + location.hash);
+  })`);
 
 export async function press(page, ...keys) {
   for (const key of keys) await page.keyboard.press(key);

@@ -128,13 +128,24 @@ describe.skipIf(chromium === undefined)('in a browser', () => {
 
   test('a copied link has the same fingerprint, however time was stopped', async () => {
     const [page, other] = [await open(PAUSED), await open(PAUSED)];
-    for (const names of [['kill', 'skip'], ['back'], ['forward'], ['toggle', 'toggle']]) {
+    const playAndPause = async () => {
+      const before = await textOf(page, '.clock');
+      await click(page, '[name=toggle]');
+      await expect.poll(() => textOf(page, '.clock'), POLL).not.toBe(before);
+      await click(page, '[name=toggle]');
+    };
+    for (const stop of [
+      () => click(page, '[name=kill]', '[name=skip]'),
+      () => click(page, '[name=back]'),
+      () => click(page, '[name=forward]'),
+      playAndPause,
+    ]) {
       await page.bringToFront();
-      await click(page, ...names.map((name) => `[name=${name}]`));
+      await stop();
       await page.click('[name=link]');
       await shows(page, '.result', 'is copied');
       const link: string = await page.evaluate('navigator.clipboard.readText()');
-      await go(other, `${new URL(link).hash}&`);
+      await go(other, new URL(link).hash);
       await settled(other);
       expect(await stateOf(other), link).toEqual(await stateOf(page));
     }
@@ -148,7 +159,7 @@ describe.skipIf(chromium === undefined)('in a browser', () => {
       window.setTimeout = (run, ms) => (ms > 0 ? due.push(run) : setTimeout(run));
     }; 0`);
     await click(page, '[name=toggle]');
-    await page.waitForFunction('due.length > 0');
+    await expect.poll(() => page.evaluate('due.length'), POLL).toBeGreaterThan(0);
     // The timers fire between the click and its hashchange event.
     await page.evaluate(`new Promise((done) => {
       onhashchange = () => done();
