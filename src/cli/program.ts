@@ -4,7 +4,7 @@ import type { CommandContext } from '../commands/context.js';
 import { addFaultCommands } from '../commands/definitions/faults.js';
 import { addProcessCommands } from '../commands/definitions/processes.js';
 import { configureHelp } from '../commands/help.js';
-import { newProgram } from '../commands/program.js';
+import { errorExitCode, newProgram, topLevelName } from '../commands/program.js';
 import { commandEnv, setExitCode } from '../tools/shared/embedding.js';
 import { Exit, notice, print, printJson, report, writeErr, writeOut } from '../tools/shared/terminal.js';
 import { version } from '../tools/shared/version.js';
@@ -37,8 +37,7 @@ export async function perform(invocation: Invocation, command?: HalabCommand): P
     if (command !== undefined) refuseInUnsolvedLab(command, commandEnv());
     setExitCode((await (await invocation())(CONTEXT)) ?? Exit.OK);
   } catch (error) {
-    const code = report(error);
-    setExitCode(command?.name() === 'check' && command.parent?.parent === null ? Exit.UNKNOWN : code);
+    setExitCode(errorExitCode(command && topLevelName(command), report(error)));
   }
 }
 

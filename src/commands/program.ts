@@ -11,8 +11,16 @@ export const newProgram = (perform: Perform, output: OutputConfiguration): Halab
     .helpCommand(false)
     .hook('preAction', (_, command) => refuseEmpty(command));
 
+/** The other codes of `halab check` are verdicts, so it exits with "unknown" after any error. */
+export const errorExitCode = (name: string | undefined, usual: number): number =>
+  name === 'check' ? Exit.UNKNOWN : usual;
+
 export const parserExitCode = ({ exitCode }: CommanderError, [name]: readonly string[]): number =>
-  exitCode === 0 ? Exit.OK : name === 'check' ? Exit.UNKNOWN : Exit.USAGE;
+  exitCode === 0 ? Exit.OK : errorExitCode(name, Exit.USAGE);
+
+/** `drill`, for `halab drill check`. */
+export const topLevelName = (command: Command): string =>
+  command.parent?.parent ? topLevelName(command.parent) : command.name();
 
 /** An empty value usually comes from an unset variable: `--dir "$LAB"` would mean the current directory. */
 function refuseEmpty(command: Command): void {
