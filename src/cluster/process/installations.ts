@@ -8,7 +8,7 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { orElse } from '../../base/or-else.js';
 import { staysInside } from '../directory/ownership.js';
-import { blankPath, type BlankVariables, blankVariables } from '../plan/blank-variables.js';
+import { blankPath, blankVariables } from '../plan/blank-variables.js';
 import { containersOf } from '../plan/containers.js';
 import { envOf, hostOf, hostsTable, type Lab, type PlannedHost, type PlannedRole } from '../plan/plan.js';
 import { namesOf, portsByName, SHARED_ADDRESS, sharesAddress } from '../plan/shared-address.js';
@@ -49,15 +49,13 @@ const hasSeveral = (lab: Lab, { kind, host }: PlannedRole): boolean =>
   hostOf(lab.plan, host).roles.filter((role) => role.kind === kind).length > 1;
 
 /** HADOOP_IDENT_STRING, which is part of the names of a daemon's files. */
-function identOf(lab: Lab, role: PlannedRole): string {
-  const given = role.kind === 'zookeeper' ? undefined : blankVariables(lab, role.host).HADOOP_IDENT_STRING;
+function identOf(lab: Lab, role: PlannedRole, given: string | undefined): string {
   const ident = given !== undefined && isPathComponent(given) ? given : userName(envOf(lab));
   return hasSeveral(lab, role) ? `${ident}-${role.id}` : ident;
 }
 
 /** The directory that a blank host's env file names. Undefined if a link leads from there out of the lab. */
-function configuredDir(lab: Lab, { kind, host }: PlannedRole, name: keyof BlankVariables): string | undefined {
-  const given = blankVariables(lab, host, kind === 'zookeeper' ? kind : 'hadoop')[name];
+function configuredDir(lab: Lab, host: string, given: string | undefined): string | undefined {
   const path = given === undefined ? undefined : blankPath(lab, host, given);
   return path !== undefined && orElse(() => staysInside(lab.dir, path), false) ? path : undefined;
 }
@@ -66,8 +64,9 @@ function configuredDir(lab: Lab, { kind, host }: PlannedRole, name: keyof BlankV
 export function scriptPidFile(lab: Lab, role: PlannedRole): string {
   const home = hostHome(lab.dir, role.host);
   if (role.kind !== 'zookeeper') {
-    const pids = configuredDir(lab, role, 'HADOOP_PID_DIR') ?? join(home, 'hadoop', 'pids');
-    return join(pids, `hadoop-${identOf(lab, role)}-${role.kind}.pid`);
+    const { HADOOP_PID_DIR, HADOOP_IDENT_STRING } = blankVariables(lab, role.host);
+    const pids = configuredDir(lab, role.host, HADOOP_PID_DIR) ?? join(home, 'hadoop', 'pids');
+    return join(pids, `hadoop-${identOf(lab, role, HADOOP_IDENT_STRING)}-${role.kind}.pid`);
   }
   return join(home, 'zookeeper', hasSeveral(lab, role) ? `${role.id}-${ZOOKEEPER_PID_FILE}` : ZOOKEEPER_PID_FILE);
 }
@@ -75,12 +74,14 @@ export function scriptPidFile(lab: Lab, role: PlannedRole): string {
 /** The role's log by the name under which pages look for it, `logs/hadoop-root-namenode-m1.log` of its host. */
 export function hostLogFile(lab: Lab, role: PlannedRole): string {
   const { kind, host } = role;
-  const who = identOf(lab, role);
   const home = hostHome(lab.dir, host);
-  const logs = configuredDir(lab, role, kind === 'zookeeper' ? 'ZOO_LOG_DIR' : 'HADOOP_LOG_DIR');
-  return kind === 'zookeeper'
-    ? join(logs ?? join(home, 'zookeeper', 'logs'), `zookeeper-${who}-server-${host}.out`)
-    : join(logs ?? join(home, 'hadoop', 'logs'), `hadoop-${who}-${kind}-${host}.log`);
+  if (kind === 'zookeeper') {
+    const logs = configuredDir(lab, host, blankVariables(lab, host, kind).ZOO_LOG_DIR) ?? join(home, kind, 'logs');
+    return join(logs, `zookeeper-${identOf(lab, role, undefined)}-server-${host}.out`);
+  }
+  const { HADOOP_LOG_DIR, HADOOP_IDENT_STRING } = blankVariables(lab, host);
+  const logs = configuredDir(lab, host, HADOOP_LOG_DIR) ?? join(home, 'hadoop', 'logs');
+  return join(logs, `hadoop-${identOf(lab, role, HADOOP_IDENT_STRING)}-${kind}-${host}.log`);
 }
 
 /** The log may not exist yet. Once it does, lab/host/logs.bash makes this a hard link. */
